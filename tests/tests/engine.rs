@@ -370,3 +370,21 @@ fn the_cost_of_a_call_comes_from_the_open_run() {
     };
     assert!(messages(&five) > messages(&three), "{:?}", five.meters.call);
 }
+
+#[test]
+fn another_variant_repeats_the_moves_and_shows_on_its_rule() {
+    let (mut lab, _) = open(1);
+    let node = leader(&until(&mut lab, |scene| leader(scene).is_some())).expect("a leader").id;
+    let mut ask = |command| lab.handle(command).map(|reply| reply.into_scene().expect("a scene"));
+    ask(act(&format!("crash {node}"))).expect("it's up");
+    let before = ask(Command::Rules { shown: true }).expect("Raft has rules");
+    let rules = before.rules.as_ref().map(|sheet| &sheet.rules).expect("a sheet");
+    let rule = rules.iter().position(|rule| rule.variants.iter().any(|id| id == "forgets-vote")).expect("its rule");
+
+    let after = ask(Command::SetVariant(Some("forgets-vote".to_owned()))).expect("a variant");
+    assert_eq!((after.mutant.as_deref(), after.clock.now_us), (Some("forgets-vote"), before.clock.now_us));
+    assert!(after.nodes.iter().any(|it| it.id == node && it.status == NodeStatus::Down));
+    assert!(after.rules.expect("a sheet").rules[rule].bug.is_some());
+    assert!(ask(Command::SetVariant(Some("nonsense".to_owned()))).is_err());
+    assert_eq!(ask(Command::SetVariant(None)).expect("the correct one").digest, before.digest);
+}

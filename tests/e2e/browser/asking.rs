@@ -88,3 +88,21 @@ fn the_search_waits_for_a_missing_value() {
         }
     });
 }
+
+#[test]
+fn a_question_can_have_a_later_moment_and_is_kept() {
+    visit("ask-later", LAPTOP.still(), |page| {
+        open_dialog(page);
+        set(page, "predicate", "leader");
+        set(page, "argument-node", "n2");
+        page.click("[data-action=add-later]");
+        page.choose(".conditions + .conditions [name=predicate]", "no-leader");
+        page.must_be_accessible("a question with two moments");
+        begin(page);
+        page.read("[data-search=found] .end", "Yes, this can happen.");
+        page.read("[data-question]", "Later:");
+        page.read(".search", "has 4 actions");
+        page.click("[data-action=ask]");
+        page.see(".conditions + .conditions .condition");
+    });
+}

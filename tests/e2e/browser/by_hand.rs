@@ -124,3 +124,41 @@ fn a_run_with_the_clock_is_kept_from_its_first_move() {
         page.read("[data-kept]", "Open");
     });
 }
+
+#[test]
+fn a_run_goes_on_with_the_clock_and_its_captions() {
+    visit("by-hand-switch", LAPTOP.still(), |page| {
+        page.go("#/board/raft");
+        make(page, "crash n1");
+        page.click("[name=caption]");
+        page.type_in("Oslo falls");
+        page.click("[data-action=with-clock]");
+        page.see(".sandbox [data-node=n1][data-status=down]");
+        assert_eq!(page.value("one('[name=caption]').value", Value::Null), "Oslo falls");
+
+        crate::sandbox::press(page, "[data-node=n2] [data-move=crash]");
+        page.click("[name=caption]");
+        page.type_in("So does <b>n2</b>");
+        page.until("the kept run", "Object.values(localStorage).some(run => run.includes(arg))", "n2</b>");
+        page.reload();
+        page.click("[data-action=share]");
+        page.read(".subtitle", "So does <b>n2</b>");
+        let embed = link(page, "link") + "?embed-run";
+        page.press("Escape");
+
+        page.open_drawer("rules");
+        page.click("details:has([data-variant=forgets-vote]) summary");
+        page.must_be_accessible("a rule's variants");
+        page.click("[data-variant=forgets-vote]");
+        page.read(".cluster-name", "with a bug");
+        page.node_is("n2", "down");
+        page.open_drawer("timeline");
+        let room = "one('.drawer').getBoundingClientRect().left - one('.scene').getBoundingClientRect().right";
+        assert!(page.value(room, Value::Null).as_f64() >= Some(0.0), "the drawer covers the board");
+
+        page.go_to(&embed);
+        page.read(".own-caption", "Oslo falls");
+        page.click("[data-main=play]");
+        page.read("[data-playing=false] .own-caption", "So does <b>n2</b>");
+    });
+}

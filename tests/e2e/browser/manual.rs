@@ -3,6 +3,8 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
+use crate::sandbox::press;
+
 /// Steps a few events into an election, so that messages are in flight.
 fn start_election(page: &Page) {
     page.open_sandbox();
@@ -11,11 +13,11 @@ fn start_election(page: &Page) {
     }
 }
 
-fn switch_to(page: &Page, mode: &str) {
-    page.open_drawer("timeline");
-    page.click(&format!("[data-action={mode}]"));
-    page.see(&format!("[data-action={mode}][aria-pressed=true]"));
-    page.close_drawer();
+/// Stops the clock, and opens the list of everything that can happen.
+fn list_actions(page: &Page) {
+    page.click("[data-action=by-hand]");
+    page.open_drawer("moves");
+    page.see(".actions");
 }
 
 fn rows(page: &Page, css: &str) -> u64 {
@@ -23,16 +25,35 @@ fn rows(page: &Page, css: &str) -> u64 {
 }
 
 #[test]
+fn a_protocol_without_a_game_is_played_on_its_letters() {
+    visit("manual-letters", LAPTOP.still(), |page| {
+        page.go("#/sandbox/multi-paxos?by-hand");
+        page.see("[data-action=with-clock]");
+        press(page, "[data-move=request]");
+        let letter = page.value("one('.envelope:has(.letter.open)').dataset.letter", Value::Null);
+        let letter = letter.as_str().expect("a letter");
+        press(page, &format!("[data-letter='{letter}'] [data-verb=drop]"));
+        page.see(&format!(".letter.lost[data-message='{letter}']"));
+        press(page, "[data-node=c1] [data-move=timeout]");
+        page.must_be_accessible("letters with their moves");
+        press(page, ".letter.open.flying[data-message^='c1>']");
+        page.see_no(".letter[data-message^='c1>']");
+
+        let digest = page.digest();
+        page.click("[data-action=with-clock]");
+        page.see_no(".envelope .move[aria-label]");
+        assert_eq!(page.digest(), digest);
+        assert!(page.events().iter().any(|event| *event == format!("drop {letter}")));
+    });
+}
+
+#[test]
 fn actions_can_be_chosen_with_a_mouse() {
     visit("manual", LAPTOP.still(), |page| {
         start_election(page);
         let before = page.digest();
-        switch_to(page, "manual");
-        page.see(".actions");
-        page.see("[data-action=play][aria-disabled=true]");
+        list_actions(page);
         assert_eq!(page.digest(), before, "switching changes nothing");
-        page.click("[data-action=play]");
-        page.see(".screen[data-playing=false]");
         page.must_fit("manual mode");
         page.must_be_accessible("manual mode");
 
@@ -62,7 +83,7 @@ fn actions_can_be_chosen_with_a_mouse() {
         page.see("[data-clock-faults='1']");
 
         let (digest, events) = (page.digest(), page.clock().events);
-        switch_to(page, "auto");
+        page.click("[data-action=with-clock]");
         page.see_no(".actions");
         assert_eq!((page.digest(), page.clock().events), (digest, events), "switching back changes nothing");
         page.play();
@@ -76,7 +97,7 @@ fn actions_can_be_chosen_with_a_mouse() {
 fn a_disabled_action_says_why() {
     visit("manual-no", LAPTOP.still(), |page| {
         start_election(page);
-        page.press("m");
+        list_actions(page);
         page.click(".actions [data-choice^=pause]");
         page.see(".action.no");
         let row = ".action.no";
@@ -93,6 +114,8 @@ fn actions_can_be_chosen_with_a_keyboard() {
     visit("manual-keys", LAPTOP.still(), |page| {
         start_election(page);
         page.press("m");
+        page.see("[data-action=with-clock]");
+        page.press("/");
         page.tab_to(".action");
         page.press("ArrowDown");
         page.focus_on(".action:nth-of-type(2)");
@@ -126,8 +149,7 @@ fn the_stage_and_the_action_list_both_fit_on_a_phone() {
         for _ in 0..4 {
             page.forward();
         }
-        switch_to(page, "manual");
-        page.see(".actions");
+        list_actions(page);
         page.must_fit("manual mode on a phone");
         page.must_be_accessible("manual mode on a phone");
         let heights = page.value("[one('.scene').clientHeight, one('.actions').clientHeight]", Value::Null);

@@ -2,9 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use quorum_board::{AnyBoard, Appraisal, Game, Solution, frame::Frame};
+use quorum_board::{
+    AnyBoard, Appraisal, Game, Solution,
+    frame::{Frame, Letter, Verb},
+};
+use quorum_kernel::digest;
 use quorum_lesson::{BoardRun, PreparedRun, Question};
-use quorum_scene::i18n::say;
+use quorum_scene::{Command, i18n::say};
 use serde_json::json;
 
 use super::{file, lesson};
@@ -146,4 +150,40 @@ fn a_broken_run_gets_an_error_and_an_odd_one_is_repaired() {
     let stranger = with("moves", json!(["crash n9", "crash n1"])).expect("it can be read");
     let (game, board) = game(&stranger);
     assert!(say(&game.sandbox(board, &stranger.position()).expect_err("no such node").problem).contains("“n9”"));
+}
+
+#[test]
+fn a_run_goes_on_with_the_clock_from_the_same_position() {
+    for PreparedRun { id, run, .. } in all() {
+        let (game, board) = game(&run);
+        let verbs = Verb::ALL
+            .iter()
+            .filter(|(verb, _)| ![Verb::Request, Verb::Wait].contains(verb))
+            .map(|(_, word)| (*word).to_owned())
+            .chain(run.verbs.clone())
+            .collect();
+        let mut run = BoardRun { at: run.moves.len(), verbs, ..run };
+        for turn in 0..25 {
+            let recording = run.recording(&lesson(&run.lesson), &game, game.script(board, &run.position()).expect(&id));
+            let json = serde_json::to_string(&recording).expect("plain data");
+            let opened = quorum_tests::engine().handle(Command::OpenRecording { json, lesson: None });
+            let scene = opened.expect(&id).into_scene().expect("a scene");
+            assert_eq!(
+                (scene.departure.as_ref().map(say), scene.clock.event),
+                (None, recording.events),
+                "{id}: {:?}",
+                run.moves
+            );
+
+            let Frame { letters, moves, .. } = frame(&run);
+            let is_waiting =
+                |letter: &Letter| scene.flights.iter().any(|it| (it.from, it.to) == (letter.from, letter.to));
+            assert!(
+                letters.iter().all(|letter| is_waiting(letter) || letter.from.is_client() || letter.to.is_client()),
+                "{id}"
+            );
+            let possible = Vec::from_iter(moves.into_iter().filter(|offer| offer.is_possible));
+            run.play(possible[digest(&(&id, turn)) as usize % possible.len()].label.clone());
+        }
+    }
 }

@@ -57,3 +57,23 @@ fn runs_are_shown_from_the_middle_and_with_bounded_time() {
         reaches(&SearchJob { start: job.start.begun(), timing, ..job }, &answered(1));
     }
 }
+
+#[test]
+fn a_goal_can_have_two_moments_and_their_order_matters() {
+    let job = SearchJob { requests: Vec::new(), budget: Budget::NONE.with(Fault::Fire, 1), ..declared("raft", None) };
+    let ask = |first: &Value, later: &Value| {
+        let job = job.clone().looking_for(&json!({"first": first, "later": later}));
+        assert_eq!(jobs().objection(&job), None);
+        match finish(&job, 100_000) {
+            SearchResult::Found(found) => Some(found.actions),
+            SearchResult::Complete { .. } => None,
+            other => panic!("{other:?}"),
+        }
+    };
+    let role = |role: &str| json!({"role": {"node": "n1", "role": role}});
+    assert_eq!(ask(&role("candidate"), &role("leader")), Some(3));
+    assert_eq!(ask(&role("leader"), &role("candidate")), None, "that needs a second timeout");
+    assert_eq!(ask(&role("leader"), &role("leader")), Some(4));
+    let missing = job.clone().looking_for(&json!({"first": {"down": {"node": "n9"}}, "later": role("leader")}));
+    assert!(jobs().objection(&missing).is_some());
+}

@@ -7,8 +7,8 @@ use yew::{Callback, ContextProvider, Html, component, html, use_callback};
 use crate::{
     files::{Files, OpenFiles, Outcome, use_files},
     pages::{
-        Detail, GlossaryPage, HomePage, KeptPage, LessonPage, MissingPage, PackedPage, RunSource, SandboxPage,
-        SharedPage, Tool,
+        Detail, GlossaryPage, HomePage, KeptPage, LessonPage, MissingPage, PackedPage, SharedPage, board_page,
+        editor_page, grades_page, history_page, sandbox_page,
     },
     platform::{
         CurrentLanguage, LanguageAction, choose,
@@ -54,8 +54,8 @@ fn page(route: &Route, query: &Query, renames: u32, files: &Files) -> Html {
     let run = opened.run_at(route);
     match route {
         Route::Home => html! { <HomePage key={opened.count} /> },
-        Route::Sandbox(protocol) => html! { <SandboxPage {key} protocol={protocol.clone()} {run} /> },
-        Route::Board(id) => Tool::ByHand(RunSource::Site(id.clone())).draw(&key),
+        Route::Sandbox(protocol) => sandbox_page(&key, protocol.clone(), run),
+        Route::Board(id) => board_page(&key, id.clone()),
         Route::Kept(id) => html! { <KeptPage {key} id={id.clone()} /> },
         Route::Lesson(id) => html! { <LessonPage {key} id={id.clone()} files={opened.lesson(id).cloned()} {run} /> },
         Route::Glossary(term) => html! { <GlossaryPage term={term.clone()} /> },
@@ -64,11 +64,9 @@ fn page(route: &Route, query: &Query, renames: u32, files: &Files) -> Html {
             html! { <SharedPage {key} lesson={lesson.clone()} {files} run={run.clone()} /> }
         }
         Route::Packed { lesson, run } => html! { <PackedPage {key} lesson={lesson.clone()} run={run.clone()} /> },
-        Route::Grades(_) => {
-            Tool::Grades { opened: (**opened).clone(), on_clear: files.clear_hand_ins.clone() }.draw("grades")
-        }
-        Route::Editor(id) => Tool::Editor(id.clone()).draw(&key),
-        Route::History => Tool::History(opened.history.clone()).draw(&key),
+        Route::Grades(_) => grades_page((**opened).clone(), files.clear_hand_ins.clone()),
+        Route::Editor(id) => editor_page(&key, id.clone()),
+        Route::History => history_page(&key, opened.history.clone()),
         Route::Missing => html! { <MissingPage /> },
     }
 }

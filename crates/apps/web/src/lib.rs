@@ -16,7 +16,6 @@ mod widgets;
 /// Starts the page.
 pub fn start() {
     platform::keep_focus();
-    pages::include_tools();
     if platform::site::shows_static_text() {
         // The reader already has the text, and may be scrolling it. Two short tasks disturb that less than a long one.
         quorum_scene_core::i18n::set_language(None);

@@ -5,6 +5,7 @@ mod journal;
 mod mover;
 mod moves;
 mod position;
+mod script;
 mod search;
 mod terms;
 
@@ -17,6 +18,7 @@ use crate::{
     format::{Challenge, DeadEnd, Fault},
     frame::Frame,
 };
+pub use script::Script;
 pub use search::STATES_MAX;
 
 /// The most moves in one attempt.
@@ -108,6 +110,9 @@ pub trait Arena {
 
     /// The servers on the board.
     fn servers(&self) -> Vec<NodeId>;
+
+    /// What has led to the start, as the actions of a run with a clock.
+    fn script(&self) -> Script;
 }
 
 struct TypedArena<P: Playable> {
@@ -168,7 +173,8 @@ impl<P: Playable> Play<P> {
     /// Makes a move that needs no verb of the level's, and costs nothing. Returns whether it was possible.
     fn make_free(&mut self, label: &str, terms: &Terms<P>) -> bool {
         if label == DROP_ALL {
-            let dropped = core::iter::from_fn(|| self.make_free("drop", terms).then_some(())).count();
+            // A client can send its request again after each drop.
+            let dropped = (0..self.position.letters.len()).take_while(|_| self.make_free("drop", terms)).count();
             self.journal.begin(Some(Text::new("board-did-drop-all")));
             return dropped > 0;
         }
@@ -289,6 +295,10 @@ impl<P: Playable> Arena for TypedArena<P> {
         (0..games).filter(is_won).count() as u32
     }
 
+    fn script(&self) -> Script {
+        Script::of(&self.start.journal)
+    }
+
     fn servers(&self) -> Vec<NodeId> {
         self.start.position.seats().filter(|seat| !seat.is_client()).collect()
     }
@@ -304,5 +314,13 @@ pub fn actions_of<P: Playable>(
     moves: &[String],
 ) -> Result<Vec<Action<P>>, Fault> {
     let arena = TypedArena::<P>::new(&Setup::new(choice, challenge))?;
-    Ok(arena.replay(moves).pop().expect("there's always a start").journal.actions)
+    Ok(arena
+        .replay(moves)
+        .pop()
+        .expect("there's always a start")
+        .journal
+        .actions
+        .into_iter()
+        .map(|(action, _)| action)
+        .collect())
 }

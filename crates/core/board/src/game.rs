@@ -43,6 +43,8 @@ pub enum Request {
     Show(Box<(Game, Level)>),
     /// See [`Game::appraise`].
     Appraise(Box<(Game, Level)>),
+    /// See [`Game::script`].
+    Script(Box<(Game, Level)>),
 }
 
 /// What a board's program sends: first that it's ready, then one answer per request.
@@ -59,6 +61,8 @@ pub enum Reply {
     Refused(Text),
     /// The answer to [`Request::Appraise`].
     Appraisal(Appraisal),
+    /// The answer to [`Request::Script`].
+    Script(crate::Script),
 }
 
 /// An open game.

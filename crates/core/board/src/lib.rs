@@ -17,7 +17,7 @@ pub mod screen;
 mod stats;
 pub mod table;
 
-pub use arena::{AnyBoard, Arena, Attempt, MOVES_MAX, STATES_MAX, Solution, actions_of};
+pub use arena::{AnyBoard, Arena, Attempt, MOVES_MAX, STATES_MAX, Script, Solution, actions_of};
 pub use format::{Fault, Game};
 pub use game::{Opening, Reply, Request, Session};
 pub use order::{Difficulty, Order};

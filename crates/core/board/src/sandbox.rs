@@ -7,7 +7,7 @@ use quorum_kernel::Text;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    AnyBoard, Screen, Solution,
+    AnyBoard, Screen, Script, Solution,
     arena::DROP_ALL,
     format::{Challenge, Fault, Game, Level},
     frame::{Offer, Place, Verb},
@@ -66,6 +66,14 @@ impl Game {
             first_answer: None,
             saved: Saved::default(),
         })
+    }
+
+    /// The actions behind the moves of a level's start.
+    ///
+    /// # Errors
+    /// If the level can't be set up.
+    pub fn script(&self, board: AnyBoard, level: &Level) -> Result<Script, Fault> {
+        Ok(self.open(board, &level.challenge(), &level.rules)?.script())
     }
 
     /// Searches a level, and plays it at random if it can be won.

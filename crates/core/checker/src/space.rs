@@ -33,12 +33,24 @@ pub struct Space<P: Spec> {
     goal: Option<Goal<P>>,
 }
 
+/// Set in a state's number of requests until the goal's earlier condition has been true. A search with a goal has few
+/// requests, and a field of its own would make the states of every search larger.
+const AWAITS_EARLIER: u8 = 0x80;
+
 /// A condition that ends a search when it's true.
 #[derive(Debug)]
 pub(crate) struct Goal<P: Spec> {
     pub condition: serde_json::Value,
+    /// What has to be true in an earlier state of the run.
+    pub earlier: Option<serde_json::Value>,
     /// Reads the condition and checks it. A protocol's parsed conditions can't be shared between threads.
     pub holds: fn(&serde_json::Value, &World<P>, &Monitor<P>) -> bool,
+}
+
+impl<P: Spec> Goal<P> {
+    fn is_true(&self, condition: &serde_json::Value, state: &State<P>) -> bool {
+        (self.holds)(condition, &state.world, &Monitor::with_ghosts(&state.ghosts))
+    }
 }
 
 impl<P: Spec> Space<P> {
@@ -128,7 +140,11 @@ impl<P: Spec> Space<P> {
 
     /// Looks for a state in which a condition is true, instead of a violation. No property stops the search, but all of
     /// them keep their memory, because conditions can ask for it.
-    pub(crate) fn looking_for(self, goal: Goal<P>) -> Self {
+    pub(crate) fn looking_for(mut self, goal: Goal<P>) -> Self {
+        assert!(self.requests.len() < usize::from(AWAITS_EARLIER), "a job has few requests");
+        if goal.earlier.is_some() {
+            self.start.left = self.start.left.with(Fault::Request, self.requests.len() as u8 | AWAITS_EARLIER);
+        }
         assert!(self.checked.is_empty(), "the ghosts have to be in the monitor's order");
         let properties = P::properties_in(self.start.world.config());
         Self { goal: Some(goal), ..properties.iter().fold(self, Self::checking) }
@@ -139,8 +155,15 @@ impl<P: Spec> Space<P> {
     }
 
     pub(crate) fn is_goal(&self, state: &State<P>) -> bool {
-        let holds = |goal: &Goal<P>| (goal.holds)(&goal.condition, &state.world, &Monitor::with_ghosts(&state.ghosts));
-        self.goal.as_ref().is_some_and(holds)
+        !self.awaits_earlier(state) && self.goal.as_ref().is_some_and(|goal| goal.is_true(&goal.condition, state))
+    }
+
+    fn awaits_earlier(&self, state: &State<P>) -> bool {
+        usize::from(state.left.left(Fault::Request)) > self.requests.len()
+    }
+
+    fn requests_left(&self, state: &State<P>) -> u8 {
+        state.left.left(Fault::Request) - if self.awaits_earlier(state) { AWAITS_EARLIER } else { 0 }
     }
 
     /// The state where the search starts.
@@ -176,7 +199,7 @@ impl<P: Spec> Space<P> {
     }
 
     fn next_request(&self, state: &State<P>) -> Option<Action<P>> {
-        let asked = self.requests.len() - usize::from(state.left.left(Fault::Request));
+        let asked = self.requests.len() - usize::from(self.requests_left(state));
         let (client, request) = self.requests.get(asked)?;
         Some(Action::Step(Step::Invoke { client: *client, request: request.clone() }))
     }
@@ -198,6 +221,12 @@ impl<P: Spec> Space<P> {
     /// # Panics
     /// If the action isn't one of [`Space::actions`].
     pub fn take(&self, state: &mut State<P>, action: &Action<P>, trace: &mut Trace<P>) -> Option<&'static Property<P>> {
+        if let Some(goal @ Goal { earlier: Some(earlier), .. }) = &self.goal
+            && self.awaits_earlier(state)
+            && goal.is_true(earlier, state)
+        {
+            state.left = state.left.with(Fault::Request, self.requests_left(state));
+        }
         if let Err(refusal) = state.world.apply(action, trace) {
             panic!("{:?} was offered and refused: {refusal}", action.kind());
         }

@@ -31,6 +31,7 @@ fn answer(board: AnyBoard, open: &mut Option<Session>, request: Option<Request>)
             asked.0.sandbox(board, &asked.1).map_or_else(refusal, |screen| Reply::Screen(Box::new(screen)))
         }
         (Some(Request::Appraise(asked)), _) => asked.0.appraise(board, &asked.1).map_or_else(refusal, Reply::Appraisal),
+        (Some(Request::Script(asked)), _) => asked.0.script(board, &asked.1).map_or_else(refusal, Reply::Script),
         // The page is another version, so it's told to reload.
         _ => Reply::Refused(Text::new("problem-engine")),
     }

@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use quorum_board::{
-    Game, MOVES_MAX,
+    Game, MOVES_MAX, Script,
     format::{Blocker, Level, LevelCluster, Verbs},
 };
 use quorum_kernel::{NodeId, Text};
+use quorum_sim::{RecordedAction, Recording, Scenario, TICK_US};
 use serde::{Deserialize, Serialize};
 
 use crate::format::{Lesson, is_id, unreadable};
@@ -177,6 +178,23 @@ impl BoardRun {
         let level_of = |id: &String| game.steps.iter().find(|step| step.id() == id)?.level();
         let goal = self.question.goals.iter().filter_map(level_of).flat_map(|level| level.goal.clone()).collect();
         Level { goal, verbs: self.question.verbs.clone(), ..self.position() }
+    }
+
+    /// The position that's shown as a run with a clock. `script` is [`Game::script`] of that position.
+    ///
+    /// Time only passes with the board's own clock. Otherwise, a node could notice that one of its timers is overdue.
+    pub fn recording(&self, lesson: &Lesson, game: &Game, script: Script) -> Recording {
+        let (mut actions, mut at_us) = (Vec::new(), 0);
+        for action in script.labels {
+            if action.is_empty() {
+                at_us += TICK_US;
+            } else {
+                actions.push(RecordedAction { event: actions.len() as u32 + 1, at_us, action });
+            }
+        }
+        let scenario = Scenario::with_id(&lesson.scenario.protocol, &game.choice(&self.cluster, &self.rules), 1);
+        let start = Recording::from_events(script.version, scenario, &[]);
+        Recording { automatic: false, events: actions.len() as u32, actions, at_us, ..start }
     }
 
     /// Whether the run's cluster has all nodes that a verb or a condition names.

@@ -202,6 +202,8 @@ pub enum Command {
     /// all requests were answered.
     #[doc(hidden)]
     ShowCards,
+    /// Repeats the run's manual actions with these buggy variants, as far as they're possible. It has no effect in a lesson.
+    SetVariant(Option<String>),
 }
 
 impl Command {

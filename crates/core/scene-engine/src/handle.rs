@@ -39,6 +39,8 @@ impl OpenRun {
                 Ok(())
             }
             Command::SetCode(code) => self.set_code(&code),
+            Command::SetVariant(_) if self.player.is_some() => Ok(()),
+            Command::SetVariant(mutant) => self.set_variant(mutant),
             Command::TestsEnded { step, failed } => {
                 if let Some(player) = &mut self.player {
                     player.tests_ended(&step, failed);

@@ -1,4 +1,4 @@
-//! Gives the open run a learner's new code.
+//! Repeats the open run with other code: a learner's, or a buggy variant's.
 
 use quorum_kernel::{Program, Text};
 use quorum_sim::{LabeledAction, Scenario};
@@ -6,6 +6,16 @@ use quorum_sim::{LabeledAction, Scenario};
 use crate::{Problem, open_run::OpenRun};
 
 impl OpenRun {
+    /// Repeats the run with these variants, and keeps the cursor's time.
+    pub(crate) fn set_variant(&mut self, mutant: Option<String>) -> Result<(), Problem> {
+        let (old, at) = (&self.history, self.history.at());
+        let new = old.rerun(Scenario { mutant, ..Scenario::clone(old.run().scenario()) });
+        self.replace_history(new.map_err(|error| Problem::because("problem-scenario", error.text()))?);
+        self.history.seek_time(at);
+        self.seek(self.history.index());
+        Ok(())
+    }
+
     /// Repeats the run with this code, and puts the cursor at the first difference.
     pub(crate) fn set_code(&mut self, code: &str) -> Result<(), Problem> {
         let old = &self.history;

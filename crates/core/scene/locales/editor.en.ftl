@@ -213,9 +213,10 @@ author-no-fix = One fix has to stop the attack, and a search has to break the ot
 ## The sandbox by hand, and its list of runs
 
 runs = Systems and runs
-runs-all-protocols = All protocols, with the clock
 runs-by-hand = Play by hand
 runs-with-clock = Run with the clock
+runs-on-board = Start a run on the game’s board
+runs-other-protocols = Other protocols
 runs-time = Position in the run
 runs-not-kept = This run isn’t saved, because your browser’s storage is full or blocked. To keep it, download it under “Share”.
 runs-full = A run can have at most { $max } moves. Go back to an earlier move, or start a new run.

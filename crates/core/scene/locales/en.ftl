@@ -106,7 +106,6 @@ shared-sandbox = Open the sandbox instead
 shared-lesson = Open the lesson instead
 
 # Manual mode
-mode = How the next event is chosen
 details = Details
 network = Network
 settings = Settings

@@ -141,10 +141,10 @@ picture-ready = { $n } ready
 picture-work = work for { $servers }
 board-node = node
 ring-answers = keys owned
-ring-count = { $node }: { $n ->
+ring-holds = { $n ->
     [one] 1 key
    *[other] { $n } keys
-}
+} · { $share }
 ring-moved = { $n ->
     [one] 1 key moved
    *[other] { $n } keys moved

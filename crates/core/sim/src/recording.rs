@@ -32,27 +32,27 @@ const ID_MAX: usize = 100;
 
 /// A run that can be replayed to the same state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+#[serde(from = "RecordingFile", rename_all = "kebab-case")]
 pub struct Recording {
     /// The version of the format. New recordings have [`FORMAT`].
     pub format: u32,
     /// The version of the protocol's engine. Another version can behave differently.
     pub engine: u32,
     /// The ID of the lesson that the run belongs to, if any.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub lesson: Option<String>,
     /// The ID of the lesson step that was open.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub step: Option<String>,
     /// How many events came before the cursor when the step was opened. `None` if it was opened in another run.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub step_from: Option<u32>,
     /// What the run starts from.
     pub scenario: Scenario,
     /// Whether everything that was due happened before later actions. If `false`, as in runs that a search found, the
     /// actions are performed in the recorded order, even if something else is overdue. Events that aren't recorded
     /// happen by themselves in both cases.
-    #[serde(default = "yes", skip_serializing_if = "is_yes")]
+    #[serde(skip_serializing_if = "is_yes")]
     pub automatic: bool,
     /// The manual actions, in order.
     #[serde(rename = "acts")]
@@ -60,14 +60,57 @@ pub struct Recording {
     /// The number of events in the run.
     pub events: u32,
     /// How many events come before the cursor. If left out, all of them do.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<u32>,
     /// The cursor's time.
     pub at_us: Micros,
     /// Marks that show where a replay starts to differ. Each has a number of events and the first digits of the run's
     /// digest after them.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub marks: Vec<(u32, String)>,
+}
+
+/// A recording as it's read. The sandbox adds captions to its files, and a replay doesn't need those.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case", expecting = "struct Recording")]
+struct RecordingFile {
+    format: u32,
+    engine: u32,
+    lesson: Option<String>,
+    step: Option<String>,
+    step_from: Option<u32>,
+    scenario: Scenario,
+    #[serde(default = "yes")]
+    automatic: bool,
+    acts: Vec<RecordedAction>,
+    events: u32,
+    cursor: Option<u32>,
+    at_us: Micros,
+    #[serde(default)]
+    marks: Vec<(u32, String)>,
+    #[serde(default, rename = "captions")]
+    _captions: Vec<(u32, String)>,
+}
+
+impl From<RecordingFile> for Recording {
+    fn from(file: RecordingFile) -> Self {
+        let RecordingFile { format, engine, lesson, step, step_from, scenario, automatic, acts, .. } = file;
+        let RecordingFile { events, cursor, at_us, marks, .. } = file;
+        Self {
+            format,
+            engine,
+            lesson,
+            step,
+            step_from,
+            scenario,
+            automatic,
+            actions: acts,
+            events,
+            cursor,
+            at_us,
+            marks,
+        }
+    }
 }
 
 fn yes() -> bool {

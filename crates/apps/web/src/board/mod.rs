@@ -6,6 +6,7 @@ pub mod art;
 mod drain;
 mod envelope;
 mod level;
+mod lineup;
 mod motion;
 mod pictures;
 mod seat;
@@ -14,6 +15,7 @@ mod stakes;
 mod timed;
 
 pub use level::{Board, still};
+pub use lineup::lineup;
 pub use pictures::{PictureStage, has_own_drawing};
 pub use stakes::{is_broken, shared_stakes};
 pub use timed::{Floor, FloorProps, PlacedMove, Repair, first_phrase, letter_in_hand};

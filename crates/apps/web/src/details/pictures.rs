@@ -21,6 +21,7 @@ const SEARCHED_MAX: u32 = 400;
 
 // How long a frame is shown, in milliseconds.
 const NEWS_MS: u32 = 900;
+const CAPTION_MS: u32 = 3_500;
 const FLIGHT_MS: u32 = 260;
 const LAST_MS: u32 = 2_500;
 
@@ -75,7 +76,9 @@ async fn save(session: &Session, format: &str, clip: Clip) -> Option<()> {
     session.peek(Command::Seek { event: scene.clock.event }).await;
     let has_waited = scene.clock.now_us > scene.clock.event_us;
     session.show(if has_waited { Command::Advance { to_us: scene.clock.now_us } } else { Command::Look }).await;
-    recorded = recorded.and(JsFuture::from(film.add(LAST_MS)).await.ok().map(drop));
+    if scene.clock.event == clip.to {
+        recorded = recorded.and(JsFuture::from(film.add(LAST_MS)).await.ok().map(drop));
+    }
     recorded.map(|()| film.save(&name))
 }
 
@@ -83,9 +86,13 @@ async fn save(session: &Session, format: &str, clip: Clip) -> Option<()> {
 async fn record(session: &Session, film: &Film, Clip { from, to }: Clip) -> Option<()> {
     let has_letters = |scene: &Scene| scene.flights.iter().any(|it| it.fate == Fate::Flying && !is_routine(scene, it));
     let mut events = Vec::new();
-    for event in from.max(to.saturating_sub(SEARCHED_MAX))..to {
+    let has_caption = |event| session.state.captions.at(event).is_some();
+    let searched = from.max(to.saturating_sub(SEARCHED_MAX));
+    // The cursor's own event is the last frame, unless a later one has a caption.
+    let end = to + u32::from(session.scene()?.clock.event != to);
+    for event in (from..end).filter(|event| *event >= searched || has_caption(*event)) {
         let scene = session.peek(Command::Seek { event }).await?;
-        let is_news = event == from || scene.caption.rests && !scene.caption.continues_beat;
+        let is_news = event == from || has_caption(event) || scene.caption.rests && !scene.caption.continues_beat;
         let halfway = scene.clock.next_us.filter(|_| has_letters(&scene)).map(|next| scene.clock.now_us.midpoint(next));
         if is_news || halfway.is_some() {
             events.push((event, is_news, halfway));
@@ -94,8 +101,10 @@ async fn record(session: &Session, film: &Film, Clip { from, to }: Clip) -> Opti
     if events.len() > SHOWN_MAX {
         events.retain(|(_, is_news, _)| *is_news);
     }
-    for (event, is_news, halfway) in events.split_off(events.len().saturating_sub(SHOWN_MAX)) {
-        let first = (Command::Seek { event }, if is_news { NEWS_MS } else { FLIGHT_MS });
+    let first_shown = events.get(events.len().saturating_sub(SHOWN_MAX)).map_or(0, |(event, ..)| *event);
+    for (event, is_news, halfway) in events.into_iter().filter(|(it, ..)| *it >= first_shown || has_caption(*it)) {
+        let ms = if is_news { NEWS_MS } else { FLIGHT_MS };
+        let first = (Command::Seek { event }, if has_caption(event) { CAPTION_MS } else { ms });
         for (command, ms) in [first].into_iter().chain(halfway.map(|to_us| (Command::SeekTime { to_us }, FLIGHT_MS))) {
             session.show(command).await;
             JsFuture::from(film.add(ms)).await.ok()?;

@@ -1,11 +1,11 @@
 //! The protocol's rule sheet. The rules that the last event has followed light up, and lead to their code.
 
-use quorum_scene_core::{EffectView, RuleSheet, RuleView, SourceLine, i18n::say};
+use quorum_scene_core::{EffectView, RuleSheet, RuleView, SourceLine, Text, i18n::say};
 use web_sys::Element;
 use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_node_ref, use_state_eq};
 
 use crate::{
-    run::field_text,
+    run::{controls::join_variants, field_text},
     t,
     widgets::{ChapterLink, Modal, Source, draw_icon},
 };
@@ -21,10 +21,12 @@ pub struct RulesProps {
     pub playing: bool,
     /// Stops time, so that the run stays at the event whose code is open.
     pub on_pause: Callback<()>,
+    /// Gets the variants that should run instead.
+    pub on_variant: Callback<Option<String>>,
 }
 
 #[component]
-pub fn Rules(RulesProps { protocol, sheet, variants, playing, on_pause }: &RulesProps) -> Html {
+pub fn Rules(RulesProps { protocol, sheet, variants, playing, on_pause, on_variant }: &RulesProps) -> Html {
     crate::platform::use_translation();
     let (opened, pane) = (use_state_eq(|| None::<SourceLine>), use_node_ref());
     let first = sheet.rules.iter().position(|rule| rule.fired.is_some());
@@ -46,7 +48,7 @@ pub fn Rules(RulesProps { protocol, sheet, variants, playing, on_pause }: &Rules
         <section class="rules" ref={pane} tabindex="0" aria-labelledby="rules-title">
             <h2 id="rules-title">{ t!("rules-title") }</h2>
             <p class="kept">{ say(&sheet.state) }</p>
-            <ul>{ for sheet.rules.iter().map(|own| rule(own, &on_open)) }</ul>
+            <ul>{ for sheet.rules.iter().map(|own| rule(own, blank(protocol, own, variants.as_deref().unwrap_or_default(), on_variant), &on_open)) }</ul>
             if let Some(node) = ignored { <p class="ignored">{ t!("rules-none", node = node) }</p> }
             <ChapterLink protocol={protocol.clone()} />
             if let Some(line) = (*opened).clone() {
@@ -65,7 +67,35 @@ fn show_fired(pane: Element) {
     }
 }
 
-fn rule(RuleView { id, title, about, bug, fired, effects }: &RuleView, on_open: &Callback<SourceLine>) -> Html {
+/// Says which bug the rule has. In the sandbox, it opens a list of the rule's variants.
+fn blank(protocol: &str, rule: &RuleView, running: &[String], on_variant: &Callback<Option<String>>) -> Html {
+    let bug = rule
+        .bug
+        .clone()
+        .map(|bug| html! { <span class="bug">{ draw_icon("bolt") }{ t!("rules-bug", bug = bug) }</span> });
+    if rule.variants.is_empty() {
+        return html! { if let Some(bug) = bug { <p>{ bug }</p> } };
+    }
+    let option = |id: Option<&String>| {
+        let others = running.iter().filter(|other| !rule.variants.contains(other));
+        let (wanted, own) = (Vec::from_iter(others.chain(id).cloned()), protocol.to_owned());
+        let onclick = on_variant.reform(move |_| join_variants(&own, &wanted));
+        let is_chosen = id.map_or(bug.is_none(), |id| running.contains(id));
+        let words = id.map_or_else(|| t!("variant-correct"), |id| say(&Text::new(format!("{protocol}-mutant-{id}"))));
+        html! { <button data-variant={id.cloned().unwrap_or_default()} aria-pressed={is_chosen.to_string()} {onclick}>{ words }</button> }
+    };
+    let options = Html::from_iter([None].into_iter().chain(rule.variants.iter().map(Some)).map(option));
+    // The key closes the list after a choice.
+    html! { <>{ for [html! {
+        <details key={running.join("+")} name="blank"><summary>{ bug.unwrap_or_else(|| t!("rules-break").into()) }</summary>{ options }</details>
+    }] }</> }
+}
+
+fn rule(
+    RuleView { id, title, about, fired, effects, .. }: &RuleView,
+    blank: Html,
+    on_open: &Callback<SourceLine>,
+) -> Html {
     let open = |line: &SourceLine| {
         let line = line.clone();
         on_open.reform(move |_| line.clone())
@@ -80,7 +110,7 @@ fn rule(RuleView { id, title, about, bug, fired, effects }: &RuleView, on_open: 
     html! {
         <li key={id.clone()} class={classes!(fired.is_some().then_some("fired"))} data-rule={id.clone()} aria-current={fired.is_some().then_some("true")}>
             <p><b>{ say(title) }</b>{ " " }{ say(about) }</p>
-            if let Some(bug) = bug { <p class="bug">{ draw_icon("bolt") }{ t!("rules-bug", bug = bug.clone()) }</p> }
+            { blank }
             if !effects.is_empty() { <ol>{ for effects.iter().map(effect) }</ol> }
             if let Some(line) = fired { <button data-action="code" onclick={open(line)}>{ t!("rules-code") }</button> }
         </li>

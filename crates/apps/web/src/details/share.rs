@@ -39,11 +39,12 @@ pub fn Share(props: &ShareProps) -> Html {
     crate::platform::use_translation();
     let (session, lesson) = (props.session.clone(), props.lesson.clone());
     let shared = use_task((), async move {
-        let json = session.save().await?;
+        let json = session.state.captions.add_to(session.save().await?);
         Ok((links(&json, lesson, session.step_id()).await, json))
     });
     let body = when_loaded(&shared, t!("share-saving"), |(links, json)| {
-        let (json, clip) = (json.clone(), Recording::parse(json).ok().as_ref().map(Clip::of));
+        let clip = Recording::parse(json).ok().map(|run| Clip::of(&run, &props.session.state.captions));
+        let json = json.clone();
         let title = props.session.scene().map(|scene| say(&scene.title)).unwrap_or_default();
         let embedded = |run: &str| run.to_owned() + &Query { layout: Layout::EmbedRun, ..Query::default() }.suffix();
         html! {

@@ -1,4 +1,4 @@
-//! Single events, the clock, manual mode, the speed and the seed.
+//! Single events, the clock, the speed and the seed.
 
 use quorum_kernel::Text;
 use quorum_scene_core::{Command, Scene, i18n};
@@ -27,7 +27,7 @@ pub struct TransportProps {
 pub fn Transport(props: &TransportProps) -> Html {
     crate::platform::use_translation();
     let (session, scene) = (props.session.clone(), &props.scene);
-    let (on_speed, on_manual) = (with(&session, Session::set_speed), with(&session, Session::set_manual));
+    let on_speed = with(&session, Session::set_speed);
     let (on_speed, on_jump) = (crate::platform::use_stable(on_speed), with(&session, Session::jump));
     let clock = &scene.clock;
     let (at_start, at_end) = (clock.event == 0 && clock.now_us == 0, clock.event >= clock.events);
@@ -53,7 +53,6 @@ pub fn Transport(props: &TransportProps) -> Html {
                 { button("end", "last", t!("to-end"), at_end, jump(Command::Seek { event: clock.events })) }
             </div>
             { clock_face }
-            { mode_switch(manual, &on_manual) }
             <span class="push" />
             // In manual mode, there is no speed to choose.
             if !manual || session.state.playing { <SpeedMenu speed={session.state.speed} {on_speed} /> }
@@ -65,22 +64,6 @@ pub fn Transport(props: &TransportProps) -> Html {
 fn with<T: 'static>(session: &Session, run: fn(&Session, T)) -> Callback<T> {
     let session = session.clone();
     Callback::from(move |value| run(&session, value))
-}
-
-/// The switch between automatic and manual mode. It shows both names, so that the reader knows the choice.
-fn mode_switch(manual: bool, on_manual: &Callback<bool>) -> Html {
-    let mode = |on: bool, action: &'static str, words: String, title: String| {
-        html! {
-            <button class="btn small" data-action={action} aria-pressed={(manual == on).to_string()} {title}
-                onclick={on_manual.reform(move |_| on)}>{ words }</button>
-        }
-    };
-    html! {
-        <div class="modes" role="group" aria-label={t!("mode")}>
-            { mode(false, "auto", t!("mode-auto"), t!("mode-auto-words")) }
-            { mode(true, "manual", t!("mode-manual"), t!("mode-manual-words")) }
-        </div>
-    }
 }
 
 /// The virtual time, updated in every frame, and the position of the cursor.

@@ -160,7 +160,7 @@ impl Connection {
                 self.state.borrow_mut().problem = Some(fault.in_text(&self.files.bundle.json).into_problem());
             }
             Reply::Refused(why) => self.state.borrow_mut().problem = Some(why),
-            Reply::Appraisal(_) => {}
+            Reply::Appraisal(_) | Reply::Script(_) => {}
         }
     }
 

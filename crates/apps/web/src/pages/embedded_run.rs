@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorum_scene_core::Recording;
 use yew::{Html, Properties, component, html, use_memo};
 
-use super::{lesson::lesson_loading, sandbox::SandboxPage};
+use super::{lesson::lesson_loading, sandboxes::sandbox_page};
 use crate::{
     files::{LessonFiles, use_lesson_files, use_names},
     platform::{Loaded, query::Query, use_translation},
@@ -27,7 +27,7 @@ pub fn HostedRun(HostedRunProps { id, run }: &HostedRunProps) -> Html {
         Loaded::Loading => lesson_loading(),
         Loaded::Ready(files) => html! { <NamedRun {files} run={run.clone()} /> },
         // The run doesn't need its lesson.
-        Loaded::Failed(_) => html! { <SandboxPage run={run.clone()} /> },
+        Loaded::Failed(_) => sandbox_page("embed", None, Some(run.clone())),
     }
 }
 
@@ -42,7 +42,7 @@ pub fn NamedRun(NamedRunProps { files, run }: &NamedRunProps) -> Html {
     use_translation();
     let step = use_memo(run.clone(), |run| step_of(run));
     use_names(files, (*step).clone());
-    html! { <SandboxPage run={run.clone()} /> }
+    sandbox_page("embed", None, Some(run.clone()))
 }
 
 fn step_of(recording: &str) -> Option<String> {

@@ -12,10 +12,10 @@ use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 use super::{
     details::{Detail, DownloadAhead},
     game::{GamePage, practice_href},
+    print::print_page,
     progress::{use_resumed, use_saved_progress, use_saving},
     review::use_review,
     screen::LessonScreen,
-    tool::Tool,
 };
 use crate::{
     files::{
@@ -112,9 +112,7 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     let check = Callback::from(move |is_open| setter.set(is_open));
     match (layout, student) {
         (Layout::AnswerKey, _) if files.lesson.student_copy => lesson_failed(&Text::new("print-no-key")),
-        (Layout::Handout | Layout::AnswerKey, _) => {
-            Tool::Print { files, with_answers: layout == Layout::AnswerKey }.draw("print")
-        }
+        (Layout::Handout | Layout::AnswerKey, _) => print_page(files, layout == Layout::AnswerKey),
         (_, Some(student)) if student.name.is_empty() => {
             notice(
                 files.prose.title.clone(),

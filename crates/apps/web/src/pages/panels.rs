@@ -3,17 +3,17 @@
 use quorum_scene_core::{Text, ViolationView, i18n::say};
 use yew::{Callback, Html, html};
 
-use super::details::Detail;
+use super::{details::Detail, waiting::part};
 use crate::{
     details::Share,
     files::LessonFiles,
-    platform::route::Route,
+    platform::{on_demand::on_demand, route::Route},
     run::{
         Session,
         state::{AppAction, Dialog, Pane},
     },
     t,
-    tools::setup::Variant,
+    tools::{runs::RunsDialog, setup::Variant},
     widgets::{Crumb, Header, draw_icon, help_dialog, keys_dialog},
 };
 
@@ -38,7 +38,10 @@ pub fn dialog(
         Dialog::Teach => Detail::Teach { step: session.step_id(), lesson, on_dialog, on_close }.draw(),
         Dialog::Check => Detail::Check { bundle: lesson?.bundle, on_close }.draw(),
         Dialog::Capture => Detail::Capture { session, on_close }.draw(),
-        Dialog::Runs => Detail::Runs { on_close }.draw(),
+        Dialog::Runs => {
+            let close = Some(on_close.clone());
+            part("runs", on_demand!(sandbox, on_close: Callback<()> => html! { <RunsDialog {on_close} /> }), close)
+        }
         // The lesson's page draws these.
         Dialog::HandIn | Dialog::Challenge => return None,
     })

@@ -15,11 +15,21 @@ use crate::{
     files::LessonFiles,
     game::{PrintedStep, handout, play_for_print},
     lesson::{ProseRenderer, breaking, controls, prose_blocks, turn},
+    platform::on_demand::on_demand,
     platform::{Loaded, use_task},
     run::{engine::EngineClient, playback::Frames},
     t,
+    widgets::Styled,
     widgets::{Crumb, Header, when_loaded},
 };
+
+/// Its code comes with the instructors' tools.
+pub fn print_page(files: LessonFiles, with_answers: bool) -> Html {
+    let code = on_demand!(tools, files: LessonFiles, with_answers: bool => html! {
+        <Styled file="tools.css"><PrintPage {files} {with_answers} /></Styled>
+    });
+    super::waiting::page("print", code)
+}
 
 #[derive(Properties, PartialEq)]
 pub struct PrintPageProps {

@@ -7,11 +7,12 @@ use quorum_lesson_core::Bundle;
 use yew::{Html, Properties, component, html};
 
 use super::{
-    LessonPage, SandboxPage,
+    LessonPage,
     embedded_run::{HostedRun, NamedRun},
     figure::FigurePage,
     lesson::{lesson_failed, lesson_loading},
     panels::run_failed,
+    sandboxes::sandbox_page,
 };
 use crate::{
     files::{LessonFiles, LessonOrigin},
@@ -44,7 +45,7 @@ pub fn SharedPage(props: &SharedPageProps) -> Html {
     use_title(&t!("shared-title"));
     match (&unpacked, &props.lesson) {
         (Loaded::Ready(run), None) if layout == Layout::Figure => html! { <FigurePage run={run.clone()} /> },
-        (Loaded::Ready(run), None) => html! { <SandboxPage run={run.clone()} /> },
+        (Loaded::Ready(run), None) => sandbox_page("shared", None, Some(run.clone())),
         (Loaded::Ready(run), Some(id)) if layout == Layout::EmbedRun => match props.files.clone() {
             Some(files) => html! { <NamedRun {files} run={run.clone()} /> },
             None => html! { <HostedRun id={id.clone()} run={run.clone()} /> },

@@ -64,6 +64,8 @@ pub struct Query {
     pub assigned: bool,
     /// Whether the lesson's generators find endless levels, which aren't graded.
     pub practice: bool,
+    /// Whether the sandbox starts without its clock.
+    pub by_hand: bool,
 }
 
 impl Query {
@@ -86,6 +88,7 @@ impl Query {
             event,
             assigned: has("assigned"),
             practice: has("practice"),
+            by_hand: has("by-hand"),
         }
     }
 
@@ -98,6 +101,7 @@ impl Query {
             self.event.map(|event| format!("event={event}")),
             self.assigned.then(|| "assigned".to_owned()),
             self.practice.then(|| "practice".to_owned()),
+            self.by_hand.then(|| "by-hand".to_owned()),
             self.layout.name().map(str::to_owned),
         ];
         let parts: Vec<String> = parts.into_iter().flatten().collect();
@@ -126,8 +130,15 @@ mod tests {
         assert_eq!(Query::parse(&query.suffix()), query);
         assert_eq!(Query::parse("lessons/a/?step=b#/lesson/c"), Query::default());
         assert_eq!(Query::parse("?step=<b>&beat=-1&edition=0"), Query::default());
-        let challenge =
-            Query { edition: Some(2), beat: Some(3), event: Some(300), assigned: true, practice: true, ..query };
+        let challenge = Query {
+            edition: Some(2),
+            beat: Some(3),
+            event: Some(300),
+            assigned: true,
+            practice: true,
+            by_hand: true,
+            ..query
+        };
         assert_eq!(Query::parse(&challenge.suffix()), challenge);
     }
 }

@@ -101,7 +101,7 @@ impl Route {
         }
     }
 
-    /// The sandbox by hand, for a reader who has no protocol in mind yet.
+    /// The sandbox on the first protocol's board.
     pub fn by_hand() -> Self {
         Self::Board(quorum_protocol_list::IDS[0].to_owned())
     }

@@ -131,6 +131,13 @@ pub fn answer_nodes(scene: &Scene) -> Vec<NodeId> {
     if nodes.len() > 1 { nodes } else { Vec::new() }
 }
 
+/// Variants as a scenario names them. If two change the same rule, the later one counts, so their order is the protocol's.
+pub fn join_variants(protocol: &str, chosen: &[String]) -> Option<String> {
+    let known = quorum_protocol_list::listing(protocol)?.view.mutants.into_iter().map(|(id, _)| id);
+    let ids = Vec::from_iter(known.filter(|id| chosen.contains(id)));
+    (!ids.is_empty()).then(|| ids.join("+"))
+}
+
 /// A sentence that lists the allowed actions.
 pub fn allowed_actions_text(allowed: &[String]) -> String {
     if allowed.is_empty() {

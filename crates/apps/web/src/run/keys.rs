@@ -165,6 +165,9 @@ fn run(session: &Session, shortcut: Shortcut) {
         Shortcut::Slower => session.set_speed(slower(state.speed)),
         Shortcut::Faster => session.set_speed(faster(state.speed)),
         Shortcut::Filter if find("[data-filter]").is_some() => focus("[data-filter]"),
+        Shortcut::Filter if session.is_manual() && session.step_id().is_none() => {
+            state.dispatch(AppAction::Tab(Tab::Moves))
+        }
         Shortcut::Filter => state.dispatch(AppAction::Tab(Tab::State)),
         Shortcut::Details => session.show_details(!state.shows_details()),
         Shortcut::Keys => state.dispatch(AppAction::Open(Some(Dialog::Keys))),

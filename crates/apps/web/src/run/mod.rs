@@ -1,6 +1,7 @@
 //! A run with a clock: its engine, its state, how it's played, and what can be done in it.
 
 mod actions;
+mod captions;
 pub mod controls;
 mod deferred;
 pub mod engine;
@@ -17,6 +18,7 @@ mod session;
 pub mod state;
 
 pub use actions::{StageAction, of_link, words_on_node};
+pub use captions::Captions;
 pub use deferred::Deferred;
 pub use fields::field_text;
 pub use keys::use_keys;

@@ -99,6 +99,8 @@ pub struct QuestionPart {
     /// Its index among the protocol's predicates.
     pub predicate: usize,
     pub is_negated: bool,
+    /// Whether it's about the second of two moments.
+    pub is_later: bool,
     /// By the argument's name. A predicate without named arguments has its value under the empty name.
     pub values: BTreeMap<String, String>,
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorum_scene_core::{Problem, Scene};
 use yew::Reducible;
 
-use super::{controls::is_real_time, selection::Selection};
+use super::{captions::Captions, controls::is_real_time, selection::Selection};
 
 /// The speeds that the reader can choose, in virtual seconds per second. The last two are real time, and faster.
 pub const SPEEDS: [f64; 7] = [0.0125, 0.025, SPEED_START, 0.1, SPEED_HURRIED, REAL_TIME, 4.0];
@@ -60,6 +60,8 @@ pub enum Tab {
     Setup,
     Rules,
     Story,
+    /// The list of everything that can happen next.
+    Moves,
     State,
     Timeline,
 }
@@ -113,6 +115,9 @@ pub struct AppState {
     pub details: bool,
     /// The part of it that they've chosen.
     pub tab: Option<Tab>,
+    /// Whether the board has the paper's names and details.
+    pub is_formal: bool,
+    pub captions: Captions,
 }
 
 impl AppState {
@@ -148,6 +153,8 @@ impl Default for AppState {
             pane: Pane::Stage,
             details: false,
             tab: None,
+            is_formal: false,
+            captions: Captions::default(),
         }
     }
 }
@@ -177,6 +184,10 @@ pub enum AppAction {
     Details(bool),
     /// Opens the drawer at this part.
     Tab(Tab),
+    /// Shows or hides the paper's names and details.
+    Formal(bool),
+    /// Replaces the run's captions.
+    Captions(Captions),
 }
 
 impl Reducible for AppState {
@@ -212,6 +223,8 @@ impl Reducible for AppState {
             AppAction::Show(pane) => next.pane = pane,
             AppAction::Details(shown) => next.details = shown,
             AppAction::Tab(tab) => (next.details, next.tab) = (true, Some(tab)),
+            AppAction::Formal(is_formal) => next.is_formal = is_formal,
+            AppAction::Captions(captions) => next.captions = captions,
         }
         if next == *self { self } else { Rc::new(next) }
     }

@@ -4,12 +4,14 @@ use std::rc::Rc;
 
 use quorum_kernel::Text;
 use quorum_lesson_core::{BoardRun, PreparedRun};
+use quorum_protocol_list::{board_of, protocols};
+use quorum_scene_core::{ProtocolView, i18n::say};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html, use_force_update, use_state};
 
 use crate::{
     files::KeptRun,
-    platform::{browser::save_text, fetch_text, route::Route, use_task, use_translation},
+    platform::{browser::save_text, fetch_text, query::Query, route::Route, use_task, use_translation},
     t,
     widgets::{FilePicker, Modal, Styled, draw_icon, when_loaded},
 };
@@ -81,13 +83,18 @@ pub fn RunsDialog(RunsDialogProps { on_close }: &RunsDialogProps) -> Html {
         let item = |it: &PreparedRun| html! { <li data-prepared={it.id.clone()}>{ link(Route::Board(it.id.clone()), it.in_language(&language).name.into()) }</li> };
         html! { <ul class="prepared">{ for all.iter().filter(|it| it.run.captions.is_empty() != are_classics).map(item) }</ul> }
     };
+    let others = protocols().into_iter().filter(|protocol| board_of(&protocol.id).is_none());
+    let by_hand = |protocol: ProtocolView| {
+        let href = Route::Sandbox(Some(protocol.id)).href() + &Query { by_hand: true, ..Query::default() }.suffix();
+        html! { <li><a {href} onclick={on_close.reform(|_| ())}>{ say(&protocol.title) }</a></li> }
+    };
     let (own, gone) = (KeptRun::all(), deleted.iter().filter(|(id, _)| KeptRun::load(id).is_none()));
     html! {
         <Styled file="by-hand.css"><Modal title={t!("runs")} on_close={on_close.clone()}>
             <div class="share runs">
                 <h3>{ t!("runs-new") }</h3>
                 { when_loaded(&prepared, t!("part-loading"), |all| offered(all, false)) }
-                <p><a class="all-protocols" href={Route::Sandbox(None).href()} onclick={on_close.reform(|_| ())}>{ t!("runs-all-protocols") }</a></p>
+                <details><summary>{ t!("runs-other-protocols") }</summary><ul class="prepared">{ for others.map(by_hand) }</ul></details>
                 <h3>{ t!("runs-classics") }</h3>
                 { when_loaded(&prepared, t!("part-loading"), |all| offered(all, true)) }
                 <h3>{ t!("runs-own") }</h3>

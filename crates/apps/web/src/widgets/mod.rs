@@ -16,6 +16,7 @@ mod seed;
 mod single_click;
 mod source;
 mod styled;
+mod time_slider;
 mod toast;
 
 pub use caption::{StoryCaption, draw_headline, headline};
@@ -34,4 +35,5 @@ pub use seed::{SeedButton, draw_seed};
 pub use single_click::on_single_click;
 pub use source::Source;
 pub use styled::Styled;
+pub use time_slider::time_slider;
 pub use toast::{departed, drop_veil, replaced_toast, success_toast, toast, toast_with};

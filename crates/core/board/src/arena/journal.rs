@@ -33,7 +33,8 @@ pub struct Beat<P: Playable> {
 
 #[derive(Clone)]
 pub struct Journal<P: Playable> {
-    pub actions: Vec<Action<P>>,
+    /// The kernel's actions, each with the number of events before it.
+    pub actions: Vec<(Action<P>, usize)>,
     pub events: Vec<TraceEvent<P>>,
     /// The last move as a sentence.
     pub last_move: Option<Text>,
@@ -79,7 +80,7 @@ impl<P: Playable> Journal<P> {
     }
 
     pub fn add(&mut self, action: &Action<P>, event: &Event<'_, P>) {
-        self.actions.push(action.clone());
+        self.actions.push((action.clone(), self.events.len()));
         self.events.extend(event.happened.iter().cloned());
         self.beat().remarks.extend(P::remarks(event));
     }

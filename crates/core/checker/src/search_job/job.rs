@@ -137,7 +137,8 @@ fn is_goal(property: &str) -> bool {
 
 impl SearchJob {
     /// The same search for the shortest run in which a condition becomes true, such as `{"leader": {"term": 2}}`. It checks
-    /// no properties, and reports that run as [`SearchResult::Found`](super::SearchResult::Found).
+    /// no properties, and reports that run as [`SearchResult::Found`](super::SearchResult::Found). With `{"first": A, "later": B}`,
+    /// A has to be true before the run's last action, and B after it.
     #[must_use]
     pub fn looking_for(self, condition: &serde_json::Value) -> Self {
         Self { property: Some(condition.to_string()), ..self }

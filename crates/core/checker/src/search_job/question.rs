@@ -17,11 +17,23 @@ pub fn read_constraints<P: LabProtocol>(condition: &Value) -> Option<Constraints
     Some(Condition::<P>::deserialize(condition).ok()?.constraints())
 }
 
+/// What has to be true earlier, if anything, and what has to be true at the end.
+pub fn stages(goal: &Value) -> (Option<&Value>, &Value) {
+    match (goal.get("first"), goal.get("later"), goal.as_object().map(serde_json::Map::len)) {
+        (first @ Some(_), Some(later), Some(2)) => (first, later),
+        _ => (None, goal),
+    }
+}
+
 /// Why a goal makes no sense in a cluster, if it doesn't.
 pub fn objection(goal: &Value, members: Members, read: ReadConstraints) -> Option<Text> {
-    read(goal)?;
-    let mut cases = Cases { members, read, steps: 0 };
-    cases.wrong_node(goal).or_else(|| cases.contradiction(vec![(goal, true)], &[]))
+    let of_stage = |condition: &Value| {
+        read(condition)?;
+        let mut cases = Cases { members, read, steps: 0 };
+        cases.wrong_node(condition).or_else(|| cases.contradiction(vec![(condition, true)], &[]))
+    };
+    let (first, last) = stages(goal);
+    first.and_then(of_stage).or_else(|| of_stage(last))
 }
 
 /// A condition without `all`, `any` or `not`, and whether it has to be true or false.

@@ -85,7 +85,8 @@ impl Starter {
             return Err(BadSearchJob::Timed);
         }
         let space = (self.space)(job, &history)?;
-        let goal = job.goal().and_then(|json| (self.parse_condition)(&json.parse().ok()?).ok());
+        let goal =
+            job.goal().and_then(|json| (self.parse_condition)(super::question::stages(&json.parse().ok()?).1).ok());
         let search = search(space.clone());
         Ok(Box::new(RunningStateSearch { space, search, goal, shortest, timing: job.timing, history }))
     }

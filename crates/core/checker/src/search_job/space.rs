@@ -7,7 +7,10 @@ use quorum_sim::{History, Run};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::job::{BadSearchJob, REQUESTS_MAX, SearchJob};
+use super::{
+    job::{BadSearchJob, REQUESTS_MAX, SearchJob},
+    question::{read_constraints, stages},
+};
 use crate::{Space, any_space::AnySpace, space::Goal};
 
 /// The space of a job for the protocol `P`. It starts at a history's cursor.
@@ -32,9 +35,13 @@ pub fn space<P: LabProtocol>(job: &SearchJob, history: &History) -> Result<Arc<d
     let space = Space::new(world, job.budget).remembering(monitor.clone()).asking(requests);
     let space = if job.within_steps { space } else { space.crashing_between_steps() };
     if let Some(json) = job.goal() {
-        let condition = serde_json::from_str(json).ok().filter(|it: &Value| Condition::<P>::deserialize(it).is_ok());
-        let condition = condition.ok_or_else(|| BadSearchJob::Property { id: json.to_owned(), known: Vec::new() })?;
-        return Ok(Arc::new(space.looking_for(Goal { condition, holds: holds::<P> })));
+        let goal = serde_json::from_str(json).unwrap_or(Value::Null);
+        let (earlier, condition) = stages(&goal);
+        if earlier.into_iter().chain([condition]).any(|it| read_constraints::<P>(it).is_none()) {
+            return Err(BadSearchJob::Property { id: json.to_owned(), known: Vec::new() });
+        }
+        let goal = Goal { condition: condition.clone(), earlier: earlier.cloned(), holds: holds::<P> };
+        return Ok(Arc::new(space.looking_for(goal)));
     }
     let space = if job.up_to_names { space.up_to_names() } else { space };
     let mut space = if job.property.is_none() { space.checking_all() } else { space };

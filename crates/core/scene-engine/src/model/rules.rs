@@ -29,6 +29,9 @@ pub struct RuleView {
     pub fired: Option<SourceLine>,
     /// What the node has done under it, in order.
     pub effects: Vec<EffectView>,
+    /// The IDs of the buggy variants that change it. A lesson doesn't tell them.
+    #[serde(default)]
+    pub variants: Vec<String>,
 }
 
 /// A send, a write or a note.

@@ -14,7 +14,9 @@ pub fn sheet(OpenRun { history, player, .. }: &OpenRun) -> RuleSheet {
         let [title, about] = rule.texts(protocol.texts);
         let bug = joined_ids(variant).find(|id| rule.variants.contains(id));
         let bug = bug.map(|id| Text::new(format!("{}-mutant-{id}", protocol.id)));
-        RuleView { id: rule.id.to_owned(), title, about, bug, fired: None, effects: Vec::new() }
+        let variants = if player.is_none() { rule.variants } else { &[] };
+        let variants = variants.iter().map(|id| (*id).to_owned()).collect();
+        RuleView { id: rule.id.to_owned(), title, about, bug, fired: None, effects: Vec::new(), variants }
     };
     let mut rules: Vec<RuleView> = protocol.rules.iter().map(view).collect();
     let reaction = Reaction::last(history);

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{CompactSort, NodeId};
 use quorum_scene_core::{Fate, FlightView, NodeStatus, Scene, i18n::name, stage_words};
-use yew::{Html, classes, html};
+use yew::{Callback, Html, classes, html};
 
 use super::{
     super::{
@@ -57,7 +57,7 @@ impl<'a> Mail<'a> {
     /// Opens as many letters as fit into a sky of this height.
     pub fn new(props: &'a FloorProps, rows: &'a Rows, height: f64) -> Self {
         let scene = &*props.scene;
-        let letter = |flight: &'a FlightView| Letter { flight, envelope: envelope(scene, flight), is_open: false };
+        let letter = |flight: &'a FlightView| Letter { flight, envelope: envelope(props, flight), is_open: false };
         let flights = || scene.flights.iter().map(|flight| &**flight);
         let is_in_hand = |flight: &&FlightView| props.in_hand.as_ref() == Some(&flight.id);
         let in_hand = flights().find(is_in_hand).map(|flight| Letter { is_open: true, ..letter(flight) });
@@ -66,14 +66,17 @@ impl<'a> Mail<'a> {
 
         let room = height - CLOSED_HEIGHT - if in_hand.is_some() { HAND_HEIGHT } else { 0.0 };
         let stamps = if is_broken(scene) { STAMP_HEIGHT } else { 0.0 };
-        let lines = ((room - stamps) / LETTER_HEIGHT) as usize;
+        let lines = (((room - stamps) / LETTER_HEIGHT) as usize).max(props.by_hand.is_some().into());
         // How many lines the fullest inbox of each row has.
         let mut used = [0, 0];
         for index in 0..waiting.len() {
             let flight = waiting[index].flight;
             let line = 1 + waiting.iter().filter(|other| other.is_open && other.flight.to == flight.to).count();
             let row = usize::from(rows.lower.contains(&flight.to));
-            if !is_routine(scene, flight) && line <= OPEN_MAX && line + used[1 - row] <= lines {
+            if (props.by_hand.is_some() || !is_routine(scene, flight))
+                && line <= OPEN_MAX
+                && line + used[1 - row] <= lines
+            {
                 (waiting[index].is_open, used[row]) = (true, used[row].max(line));
             }
         }
@@ -97,12 +100,15 @@ impl<'a> Mail<'a> {
     pub fn arrivals(&self) -> impl Iterator<Item = Envelope> {
         let FloorProps { scene, is_playing, .. } = self.props;
         let flights = scene.flights.iter().filter(|it| *is_playing && it.fate == Fate::Delivered);
-        flights.filter(|flight| !is_routine(scene, flight)).map(|flight| envelope(scene, flight))
+        flights.filter(|flight| !is_routine(scene, flight)).map(|flight| envelope(self.props, flight))
     }
 
     pub fn inbox(&self, node: NodeId) -> Html {
         let own = || self.waiting.iter().filter(|letter| letter.flight.to == node).take(INBOX_MAX);
-        let draw = |letter: &Letter<'_>| letter.envelope.draw(classes!(), self.paper(letter, false));
+        let draw = |letter: &Letter<'_>| {
+            let parts = html! { <>{ self.paper(letter, false) }{ self.drop_button(letter) }</> };
+            letter.envelope.draw(classes!(), parts)
+        };
         let is_hurt = self.props.stakes_on(Some(node)).iter().any(|stake| stake.is_broken);
         html! {
             <div key={node.to_string()} class={classes!("inbox", is_hurt.then_some("behind-stamp"))}>
@@ -120,8 +126,21 @@ impl<'a> Mail<'a> {
         html! { <div class="hand" style={format!("--side:{side:.2}")}><>{ for [letter.envelope.draw(classes!(), parts)] }</></div> }
     }
 
-    /// The letter itself. A tap takes it in hand, or lets it pass if time waits for it.
-    fn paper(&self, Letter { flight, envelope, is_open }: &Letter<'_>, is_in_hand: bool) -> Html {
+    /// Makes a move on a letter whose words can be read, if the reader plays by hand.
+    fn move_by_hand(&self, verb: &str, Letter { flight, is_open, .. }: &Letter<'_>) -> Option<Callback<()>> {
+        let label = self.props.scene.on_message(verb, flight).pop().filter(|_| *is_open)?.label;
+        Some(self.props.by_hand.as_ref()?.reform(move |()| label.clone()))
+    }
+
+    fn drop_button(&self, letter: &Letter<'_>) -> Html {
+        let Some(press) = self.move_by_hand("drop", letter) else { return Html::default() };
+        let words = t!("board-move-on", verb = t!("button-drop"), thing = letter.envelope.words.as_str());
+        html! { <button class="move" data-verb="drop" aria-label={words.clone()} title={words} onclick={on_single_click(press)}>{ draw_icon("drop") }</button> }
+    }
+
+    /// The letter itself. A tap delivers it by hand, or lets it pass if time waits for it. Otherwise, a tap takes it in hand.
+    fn paper(&self, letter: &Letter<'_>, is_in_hand: bool) -> Html {
+        let Letter { flight, envelope, is_open } = letter;
         let FloorProps { scene, is_playing, on_pass, on_select, .. } = self.props;
         if *is_playing && is_routine(scene, flight) {
             return html! { <i class="speck" /> };
@@ -134,9 +153,10 @@ impl<'a> Mail<'a> {
         };
         let on_pass = on_pass.clone().filter(|_| is_in_hand);
         let icon = on_pass.as_ref().map(|_| "play").or(icon);
-        let (route, is_pressed, onclick) = match on_pass {
-            Some(on_pass) => (t!("screen-let-pass"), None, on_single_click(on_pass)),
-            None => {
+        let (route, is_pressed, onclick) = match (on_pass, self.move_by_hand("deliver", letter)) {
+            (Some(on_pass), _) => (t!("screen-let-pass"), None, on_single_click(on_pass)),
+            (_, Some(deliver)) => (t!("board-deliver-to", node = flight.to), None, on_single_click(deliver)),
+            (None, None) => {
                 let selection = Selection::Message(flight.id.clone());
                 (
                     t!("screen-letter-to", node = flight.to),
@@ -153,23 +173,24 @@ impl<'a> Mail<'a> {
                 if *is_open {
                     { envelope.content() }
                     { icon.map(draw_icon) }<span class="sr">{ route }</span>
-                    if fate == "flying" && !is_in_hand { <Drain {period} /> }
+                    if fate == "flying" && !is_in_hand && self.props.by_hand.is_none() { <Drain {period} /> }
                 }
             </button>
         }
     }
 }
 
-fn envelope(scene: &Scene, flight: &FlightView) -> Envelope {
+fn envelope(FloorProps { scene, is_formal, .. }: &FloorProps, flight: &FlightView) -> Envelope {
     let cards = scene.cards.as_ref();
     let item = cards.and_then(|cards| stage_words::cargo(cards, flight));
     let picture = item.and_then(|item| own_picture(&item.value)).or_else(|| own_picture(&flight.kind));
+    let words = cards.filter(|_| !is_formal).and_then(|cards| stage_words::of_letter(cards, flight));
     Envelope {
         name: flight.id.clone(),
         from: flight.from,
         to: flight.to,
         // Without a template, it has the name of its kind.
-        words: cards.and_then(|cards| stage_words::of_letter(cards, flight)).unwrap_or_else(|| name(&flight.kind)),
+        words: words.unwrap_or_else(|| name(&flight.kind)),
         era: None,
         color: item.map(|item| item.color).or(flight.to.is_client().then(|| flight.to.number().into())),
         things: Vec::from_iter(picture.as_deref().map(draw_picture)),
@@ -177,12 +198,13 @@ fn envelope(scene: &Scene, flight: &FlightView) -> Envelope {
 }
 
 /// The message that a puzzle holds, below a drawing that has no letters. Its row is there for the whole puzzle.
-pub fn letter_in_hand(FloorProps { scene, in_hand, moves, .. }: &FloorProps) -> Html {
+pub fn letter_in_hand(props: &FloorProps) -> Html {
+    let FloorProps { scene, in_hand, moves, .. } = props;
     let mut verbs = scene.lesson.iter().flat_map(|lesson| lesson.controls.iter().flatten());
     let has_row =
         scene.lesson.is_none() && in_hand.is_some() || verbs.any(|verb| MESSAGE_VERBS.contains(&verb.as_str()));
     let letter = scene.flights.iter().find(|flight| Some(&flight.id) == in_hand.as_ref()).map(|flight| {
-        let envelope = envelope(scene, flight);
+        let envelope = envelope(props, flight);
         let paper =
             html! { <span class="letter open in-hand" data-message={flight.id.clone()}>{ envelope.content() }</span> };
         let parts = html! { <>{ paper }<>{ for PlacedMove::on(moves, None) }</></> };
@@ -203,14 +225,19 @@ fn rank(scene: &Scene, FlightView { from, to, fate, .. }: &FlightView) -> u8 {
     }
 }
 
-fn is_shown(FloorProps { scene, is_playing, in_hand, .. }: &FloorProps, flight: &FlightView) -> bool {
+fn is_shown(FloorProps { scene, is_playing, in_hand, by_hand, .. }: &FloorProps, flight: &FlightView) -> bool {
     let is_routine = is_routine(scene, flight);
     match flight.fate {
         _ if is_lie(scene, flight.from, flight.to) || is_isolated(scene, flight.from) => false,
         Fate::Flying | Fate::Held => !is_routine || *is_playing || can_move_letters(scene),
         // While time stands still, the letter that has just arrived explains what has changed.
+        Fate::Delivered if by_hand.is_some() => false,
         Fate::Delivered if scene.events.iter().any(|event| event.at_cursor && event.is_manual) => false,
         Fate::Delivered => !is_playing && in_hand.is_none() && !is_routine,
+        // Without the clock, no time passes after which it could go.
+        Fate::Lost { .. } if by_hand.is_some() || scene.clock.now_us == 0 && scene.lesson.is_none() => {
+            scene.events.iter().any(|event| event.at_cursor && event.label.ends_with(&flight.id))
+        }
         Fate::Lost { at_us, .. } => scene.clock.now_us.saturating_sub(at_us) < LOST_US && !is_routine,
     }
 }

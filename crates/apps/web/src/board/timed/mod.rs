@@ -40,7 +40,12 @@ pub fn Floor(props: &FloorProps) -> Html {
         html! { <div class={classes!("seats", class)} hidden={nodes.is_empty()} data-held-at="">{ seats.draw(nodes) }</div> }
     };
     let at_start = scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start);
-    let class = classes!("floor", at_start.then_some("at-start"), props.is_aiming.then_some("aiming"));
+    let class = classes!(
+        "floor",
+        at_start.then_some("at-start"),
+        props.is_aiming.then_some("aiming"),
+        props.by_hand.is_some().then_some("manual")
+    );
     html! {
         <div {class} ref={floor}>
             <i class="room" ref={room} />

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use quorum_kernel::NodeId;
 use quorum_lesson_core::Stake;
 use quorum_scene_core::{Scene, StakeContent, StakeView};
-use yew::{Callback, Html, Properties};
+use yew::{Callback, Html, Properties, html};
 
-use crate::run::selection::Selection;
+use crate::{run::selection::Selection, t};
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct FloorProps {
@@ -28,6 +28,10 @@ pub struct FloorProps {
     pub moves: Vec<PlacedMove>,
     pub repairs: Vec<Repair>,
     pub on_select: Callback<Selection>,
+    /// Performs an action. With it, each letter can be delivered or dropped where it waits.
+    pub by_hand: Option<Callback<String>>,
+    /// Whether letters and nodes show the names and fields in the protocol's code.
+    pub is_formal: bool,
 }
 
 /// A move's button, and the thing that it's on.
@@ -56,9 +60,33 @@ pub struct Repair {
 impl FloorProps {
     /// A board on which nothing can be chosen.
     pub fn still(scene: Rc<Scene>) -> Self {
-        let (stakes, choices, chosen, in_hand, on_pass, moves, repairs, on_select) = Default::default();
-        let (is_playing, is_aiming) = (false, false);
-        Self { scene, stakes, is_playing, choices, is_aiming, chosen, in_hand, on_pass, moves, repairs, on_select }
+        let (stakes, choices, chosen, in_hand, on_pass, moves, repairs, on_select, by_hand) = Default::default();
+        let (is_playing, is_aiming, is_formal) = (false, false, false);
+        Self {
+            scene,
+            stakes,
+            is_playing,
+            choices,
+            is_aiming,
+            chosen,
+            in_hand,
+            on_pass,
+            moves,
+            repairs,
+            on_select,
+            by_hand,
+            is_formal,
+        }
+    }
+
+    /// The button that covers a node, if that can be chosen.
+    pub fn tap_on(&self, node: NodeId) -> Html {
+        html! {
+            if self.choices.contains(&node) {
+                <button class="tap" aria-label={t!("screen-choose-node", node = node)} aria-pressed={(self.chosen == Some(node)).to_string()}
+                    onclick={self.on_select.reform(move |_| Selection::Node(node))} />
+            }
+        }
     }
 
     /// The stakes of which a node is the owner or has the value. With `None`, those that concern everybody.

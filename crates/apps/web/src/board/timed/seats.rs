@@ -3,9 +3,9 @@
 use quorum_board::table::Mood;
 use quorum_kernel::{
     Arg, NodeId,
-    inspect::{Icon, Slot},
+    inspect::{FieldValue, Icon, Slot},
 };
-use quorum_scene_core::{NodeStatus, NodeView, TaskView, i18n::name};
+use quorum_scene_core::{NodeStatus, NodeView, Scene, TaskView, i18n::name};
 use web_sys::HtmlElement;
 use yew::{Html, NodeRef, classes, html};
 
@@ -21,7 +21,10 @@ use super::{
     cuts::Cuts,
     props::{FloorProps, PlacedMove},
 };
-use crate::{files::stake_name, platform::Point, run::selection::Selection, t, widgets::draw_icon};
+use crate::{files::stake_name, platform::Point, run::field_text, t, widgets::draw_icon};
+
+/// The longest value that a node shows among its variables.
+const FIELD_BYTES_MAX: usize = 40;
 
 // In pixels.
 /// The room that a move's button needs in a row of them.
@@ -50,7 +53,7 @@ impl Seats<'_> {
     }
 
     fn seat(&self, node: &NodeView, is_wide: bool, has_menu: bool) -> Seat {
-        let (FloorProps { scene, choices, chosen, on_select, .. }, id) = (self.props, node.id);
+        let (FloorProps { scene, is_formal, .. }, id) = (self.props, node.id);
         let Content { status, shelves, summary, slots, count, timer } = content::of_node(scene, node);
         let stakes = self.props.stakes_on(Some(id));
         // A stake usually says the same as the status, but peers have no server that shows their state.
@@ -78,10 +81,8 @@ impl Seats<'_> {
                     { count.map(votes) }
                     if let Some((name, period)) = timer { <p class="timer">{ draw_icon("timer") }<small>{ name }</small><span><Drain {period} /></span></p> }
                 </div>
-                if choices.contains(&id) {
-                    <button class="tap" aria-label={t!("screen-choose-node", node = id)} aria-pressed={(*chosen == Some(id)).to_string()}
-                        onclick={on_select.reform(move |_| Selection::Node(id))} />
-                }
+                if *is_formal && (is_peer || !id.is_client()) { { fields(scene, id) } }
+                { self.props.tap_on(id) }
             </>
         };
         let buttons = PlacedMove::on(&self.props.moves, Some(id));
@@ -151,6 +152,17 @@ fn menu(node: NodeId, buttons: Vec<Html>) -> Html {
             <div {id} ref={list} class="move-menu" popover="auto" onclick={close}>{ for buttons }</div>
         </>
     }
+}
+
+/// A node's variables. Long ones, such as a log, are on its shelves.
+fn fields(scene: &Scene, node: NodeId) -> Html {
+    let states = scene.cards.iter().flat_map(|cards| &cards.states).filter(|state| state.node == node);
+    let lines = states.flat_map(|state| state.disk.iter().chain(&state.memory)).flat_map(|field| match &field.value {
+        FieldValue::Fields(parts) if field_text(field).len() > FIELD_BYTES_MAX => &parts[..],
+        _ => std::slice::from_ref(field),
+    });
+    let lines = lines.map(|field| (&field.name, field_text(field))).filter(|(_, value)| value.len() <= FIELD_BYTES_MAX);
+    html! { <p class="variables">{ for lines.map(|(name, value)| html! { <code>{ format!("{name} {value}") }</code> }) }</p> }
 }
 
 fn log_end(slots: &[Slot]) -> Html {

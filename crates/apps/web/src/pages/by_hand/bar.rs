@@ -1,13 +1,14 @@
 //! The bar above the sandbox by hand.
 
 use quorum_scene_core::i18n::say;
+use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html, html};
 
 use super::{
     super::screen::{ScreenMenu, home_link, menu_item},
     state::OpenRun,
 };
-use crate::{platform::route::Route, t, widgets::draw_icon};
+use crate::{platform::site, t, widgets::draw_icon};
 
 /// What's in front of the board.
 #[derive(Clone, Copy, PartialEq)]
@@ -27,13 +28,22 @@ pub fn bar(open: &OpenRun, is_embedded: bool, show: &Callback<Option<Overlay>>) 
             </header>
         };
     }
-    let with_clock = Route::Sandbox(Some(open.files.lesson.scenario.protocol.clone())).href();
+    let own = open.clone();
+    let with_clock = move |_| {
+        let open = own.clone();
+        spawn_local(async move {
+            match super::clock::link(&open).await {
+                Ok(route) => site::navigate(&route.href()),
+                Err(why) => open.report(why),
+            }
+        });
+    };
     html! {
         <header class="lesson-bar">
             { home_link() }
             <b>{ t!("sandbox") }</b>
-            <button class="system" data-action="runs" onclick={show.reform(|_| Some(Overlay::Runs))}><span>{ t!("runs") }</span>{ draw_icon("chevron-down") }</button>
-            <a class="tool" data-action="with-clock" href={with_clock}>{ draw_icon("clock") }<span>{ t!("runs-with-clock") }</span></a>
+            <button class="cluster-name" data-action="runs" onclick={show.reform(|_| Some(Overlay::Runs))}><span>{ t!("runs") }</span>{ draw_icon("chevron-down") }</button>
+            <button class="tool" data-action="with-clock" onclick={with_clock}>{ draw_icon("clock") }<span>{ t!("runs-with-clock") }</span></button>
             <span class="push" />
             <button class="tool" data-action="share" onclick={show.reform(|_| Some(Overlay::Share))}>{ draw_icon("share") }<span>{ t!("share") }</span></button>
             <button class="rules-key" data-action="rules" popovertarget="game-rules">{ draw_icon("book") }{ t!("board-rules-short") }</button>

@@ -1,6 +1,7 @@
 //! The sandbox by hand: a game's board with every verb, on which runs are kept, captioned and turned into levels.
 
 mod bar;
+mod clock;
 mod level;
 mod share;
 mod sheet;
@@ -23,7 +24,7 @@ use self::{
     state::{OpenRun, use_open_run},
     story::{Transport, heading},
 };
-use super::{lesson::lesson_loading, panels::run_failed, tool::RunSource};
+use super::{lesson::lesson_loading, panels::run_failed};
 use crate::{
     board::Board,
     files::{LessonFiles, use_lesson_files, use_names},
@@ -37,6 +38,15 @@ use crate::{
     tools::runs::{RunsDialog, fetch_prepared},
     widgets::Styled,
 };
+
+/// Where a run on the board comes from.
+#[derive(Clone, PartialEq)]
+pub enum RunSource {
+    /// See [`Route::Board`](crate::platform::route::Route::Board).
+    Site(String),
+    /// A file, a link or the browser's storage. In the last case, the run has an ID.
+    Json { json: Rc<str>, kept: Option<String> },
+}
 
 #[derive(Properties, PartialEq)]
 pub struct ByHandPageProps {
@@ -152,7 +162,7 @@ fn ByHand(ByHandProps { files, game, first, kept }: &ByHandProps) -> Html {
         }
     };
     html! {
-        <Styled file="level.css"><Styled file="by-hand.css">
+        <Styled file="level.css"><Styled file="sandbox.css"><Styled file="by-hand.css">
             <div class={classes!("screen", "game", "by-hand", filmed.is_some().then_some("filming"))} data-layout={layout.name()} data-at={open.run.at.to_string()}>
                 { bar(&open, is_embedded, &show) }
                 <main class="below-bar"><div class="game-view">
@@ -172,7 +182,7 @@ fn ByHand(ByHandProps { files, game, first, kept }: &ByHandProps) -> Html {
                 </div></main>
                 <>{ for dialog }</>
             </div>
-        </Styled></Styled>
+        </Styled></Styled></Styled>
     }
 }
 

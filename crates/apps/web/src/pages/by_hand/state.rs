@@ -77,11 +77,15 @@ impl OpenRun {
         Callback::from(move |value| open.change(|run| change(run, value)))
     }
 
+    pub fn report(&self, problem: Text) {
+        self.shared.notice.replace(Some(problem));
+        self.shared.redraw.emit(());
+    }
+
     pub fn play(&self, label: String) {
         let run = self.shared.run.borrow().clone();
         if run.at == MOVES_MAX {
-            self.shared.notice.replace(Some(Text::new("runs-full").with("max", MOVES_MAX)));
-            return self.shared.redraw.emit(());
+            return self.report(Text::new("runs-full").with("max", MOVES_MAX));
         }
         if run.moves.len() > run.at + REPLACED_MAX || run.captions.keys().any(|at| *at > run.at) {
             self.shared.keeper.iter().for_each(RunKeeper::start_another);

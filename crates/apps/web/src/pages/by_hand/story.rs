@@ -6,7 +6,10 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, Properties, TargetCast, component, html, use_effect_with, use_state_eq};
 
 use super::state::OpenRun;
-use crate::{t, widgets::draw_icon};
+use crate::{
+    t,
+    widgets::{draw_icon, time_slider},
+};
 
 /// How long a move is shown while the run plays, in milliseconds.
 const MOVE_MS: u32 = 1_100;
@@ -73,14 +76,9 @@ pub fn Transport(TransportProps { open }: &TransportProps) -> Html {
             go(open.run.captions.keys().next().copied().filter(|first| *first < end).unwrap_or(0), None),
         ),
     };
-    let mark = |at: &usize| html! { <i style={format!("--at:{}", *at as f64 / end.max(1) as f64)} /> };
     html! {
         <div class="dock">
-            <div class="time">
-                <input type="range" name="time" aria-label={t!("runs-time")} max={end.to_string()} value={at.to_string()}
-                    oninput={seek.reform(|event: InputEvent| typed(event).parse().unwrap_or(0))} />
-                <>{ for open.run.captions.keys().map(mark) }</>
-            </div>
+            { time_slider(at as u32, end as u32, &mut open.run.captions.keys().map(|at| *at as u32), &seek.reform(|to| to as usize)) }
             <div class="buttons">
                 <button class="key" data-action="back" aria-label={t!("board-replay-back")} title={t!("board-replay-back")} disabled={at == 0} onclick={go(at.saturating_sub(1), None)}>{ draw_icon("chevron-left") }</button>
                 <button class="key" data-action="play" disabled={end == 0} onclick={play}>{ draw_icon(icon) }{ words }<small>{ format!("{at}/{end}") }</small></button>

@@ -7,7 +7,7 @@ use quorum_scene_core::{Command, Scene};
 use yew::{Callback, Html, html};
 
 use crate::{
-    details::{Events, Explanations, Rules, fault_list, inspector, meter_row, property_list},
+    details::{Actions, Events, Explanations, Rules, fault_list, inspector, meter_row, property_list},
     run::{
         Deferred, Session,
         state::{AppAction, Dialog},
@@ -32,7 +32,24 @@ pub fn rules_pane(session: &Session, scene: &Rc<Scene>) -> Html {
     let on_pause = Callback::from(move |()| paused.play(false));
     let is_told = scene.lesson.as_ref().is_none_or(|lesson| lesson.steps[lesson.step as usize].done);
     let variants = is_told.then(|| Vec::from_iter(joined_ids(scene.mutant.as_deref()).map(str::to_owned)));
-    html! { if let Some(sheet) = scene.rules.clone() { <Rules protocol={scene.protocol.clone()} {sheet} {variants} {playing} {on_pause} /> } }
+    let (switching, state) = (session.clone(), session.state.clone());
+    let on_variant = Callback::from(move |mutant| switching.set_variant(mutant));
+    html! {
+        if let Some(sheet) = scene.rules.clone() {
+            <>if scene.lesson.is_none() {
+                <label class="switch">
+                    <input type="checkbox" name="details" checked={state.is_formal} onchange={move |_| state.dispatch(AppAction::Formal(!state.is_formal))} />{ t!("runs-details") }
+                </label>
+            }</>
+            <Rules protocol={scene.protocol.clone()} {sheet} {variants} {playing} {on_pause} {on_variant} />
+        }
+    }
+}
+
+/// Everything that can happen next, if the reader chooses each event.
+pub fn action_list(session: &Session, scene: &Rc<Scene>) -> Html {
+    let (hidden, clock_faults) = (scene.actions_hidden, scene.clock.clock_faults);
+    html! { if let Some(actions) = scene.actions.clone() { <Actions {actions} {hidden} {clock_faults} on_action={session.on_action()} /> } }
 }
 
 /// The inspector's upper half: a node's state, the faults and the properties.

@@ -2,9 +2,8 @@
 
 use quorum_kernel::Text;
 use quorum_protocol_list::board_of;
-use quorum_scene_core::{Command, Scene, i18n::say};
-use web_sys::HtmlInputElement;
-use yew::{Callback, Html, InputEvent, Properties, TargetCast, component, html, use_state_eq};
+use quorum_scene_core::{Command, i18n::say};
+use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use super::{
     super::screen::{ScreenMenu, details_button, home_link, menu_item},
@@ -60,8 +59,8 @@ pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &S
     });
     // A learner's own servers have no conditions to ask about.
     let can_ask = scene.as_ref().is_some_and(|scene| scene.scenario.program.is_none());
-    let by_hand = scene.as_ref().filter(|scene| board_of(&scene.protocol).is_some());
-    let by_hand = by_hand.map(|scene| Route::Board(scene.protocol.clone()).href());
+    let board = scene.as_ref().filter(|scene| board_of(&scene.protocol).is_some());
+    let board = board.map(|scene| Route::Board(scene.protocol.clone()).href());
     let departure =
         scene.as_ref().and_then(|scene| scene.departure.clone()).filter(|it| dismissed.as_ref() != Some(it));
     html! {
@@ -71,9 +70,8 @@ pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &S
             <button class="cluster-name" data-action="setup" title={t!("setup")} onclick={move |_| dispatch.dispatch(AppAction::Tab(Tab::Setup))}>
                 <span>{ title }</span>{ draw_icon("chevron-down") }
             </button>
-            if let Some(href) = by_hand.clone() { <a class="tool wide" data-action="by-hand" {href}>{ draw_icon("hand") }<span>{ t!("runs-by-hand") }</span></a> }
+            { mode_button(session) }
             <span class="push" />
-            { scene.as_ref().map(|scene| time_slider(session, scene)) }
             if layout == Layout::Lecture {
                 <button class="btn small" data-action="exit" onclick={on_layout.reform(|_| Layout::Normal)}>{ t!("lecture-exit") }</button>
             } else {
@@ -83,7 +81,7 @@ pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &S
             { details_button(session, t!("screen-drawer")) }
             <ScreenMenu>
                 { menu_item("runs", t!("runs"), open(Dialog::Runs)) }
-                if let Some(href) = by_hand { <a {href}>{ t!("runs-by-hand") }</a> }
+                if let Some(href) = board { <a {href}>{ t!("runs-on-board") }</a> }
                 { menu_item("start-over", t!("sandbox-start-over"), Callback::from(move |()| start_over(&starting))) }
                 { menu_item("restart-run", t!("sandbox-restart"), restart) }
                 if can_ask { { menu_item("find-violation", t!("search-open"), open(Dialog::Search)) } }
@@ -100,13 +98,15 @@ pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &S
     }
 }
 
-fn time_slider(session: &Session, scene: &Scene) -> Html {
-    let session = session.clone();
-    let oninput = move |input: InputEvent| {
-        let event = input.target_unchecked_into::<HtmlInputElement>().value_as_number() as u32;
-        session.jump(Command::Seek { event });
-    };
-    html! { <input type="range" name="time" aria-label={t!("runs-time")} max={scene.clock.events.to_string()} value={scene.clock.event.to_string()} {oninput} /> }
+/// Switches between playing by hand and running with the clock. The run stays open.
+fn mode_button(session: &Session) -> Html {
+    let (is_manual, session) = (session.is_manual(), session.clone());
+    let switch = Callback::from(move |()| session.set_manual(!is_manual));
+    if is_manual {
+        tool("with-clock", "clock", t!("runs-with-clock"), switch)
+    } else {
+        tool("by-hand", "hand", t!("runs-by-hand"), switch)
+    }
 }
 
 fn tool(action: &'static str, icon: &'static str, words: String, press: Callback<()>) -> Html {

@@ -22,7 +22,7 @@ impl Sandbox<'_> {
         let writes =
             self.opened.presses.borrow().iter().filter(|it| it.sent_request && it.event < scene.clock.event).count();
         let button = |QuickMove { id, place, icon, words, labels }| {
-            let verb = labels.first().and_then(|label: &String| label.split(' ').next()).map(str::to_owned);
+            let verb = labels.first().and_then(|label: &String| label.split(' ').next()).unwrap_or(id).to_owned();
             let press = (!labels.is_empty()).then(|| self.act(id == "request").reform(move |()| labels.clone()));
             // A disabled button would lose the focus.
             let button = html! {
@@ -44,23 +44,22 @@ impl Sandbox<'_> {
         let is_at_end = last_event.is_some_and(|last| event >= last);
         let step = self.press(false, move |session, ()| session.step(last_event));
         let step = ("step", "forward", t!("sandbox-step"), (can_go_on && !is_at_end).then_some(step));
+        let next_caption = |after| session.state.captions.events().find(|event| *event > after);
+        let play_part = |from, to| self.press(false, move |session, ()| session.play_clip(Clip { from, to }));
         let play = match *clip {
             _ if session.state.playing => {
                 ("pause", "pause", t!("pause"), Some(Callback::from(move |()| pausing.play(false))))
             }
             Some(Clip { from, to }) => {
                 let (from, words) = if is_at_end { (from, t!("screen-replay")) } else { (event, t!("play")) };
-                (
-                    "play",
-                    "play",
-                    words,
-                    Some(self.press(false, move |session, ()| session.play_clip(Clip { from, to }))),
-                )
+                ("play", "play", words, Some(play_part(from, next_caption(from).unwrap_or(to))))
+            }
+            None if session.is_manual() => {
+                ("play", "play", t!("play"), can_go_on.then(|| self.press(false, |it, ()| it.play_with_clock())))
             }
             None if !can_go_on => ("play", "play", t!("screen-make-move"), None),
-            None => {
-                ("play", "play", t!("play"), (!session.is_manual()).then(|| self.press(false, |it, ()| it.play(true))))
-            }
+            None if let Some(to) = next_caption(event) => ("play", "play", t!("play"), Some(play_part(event, to))),
+            None => ("play", "play", t!("play"), Some(self.press(false, |it, ()| it.play(true)))),
         };
         let steps_first = (self.layout == Layout::Lecture || session.is_manual()) && !session.state.playing;
         let (main, side) = if steps_first { (step, play) } else { (play, step) };

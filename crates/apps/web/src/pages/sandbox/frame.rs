@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_scene_core::FlightView;
+use quorum_scene_core::{Command, FlightView};
 use yew::{Callback, Html, classes, component, html, use_memo};
 
 use super::{
@@ -12,12 +12,16 @@ use super::{
 };
 use crate::{
     board::{FloorProps, PlacedMove},
-    details::Actions,
     platform::query::use_query,
-    run::{SearchState, controls::is_routine, selection::Selection},
+    run::{
+        SearchState,
+        controls::is_routine,
+        selection::Selection,
+        state::{AppState, Dialog},
+    },
     t,
     tools::search::search_status,
-    widgets::draw_dials,
+    widgets::{draw_dials, time_slider},
 };
 
 #[component]
@@ -29,7 +33,7 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
     let sandbox = Sandbox { props, layout: use_query().layout, opened };
     let next = moves::next_letter(scene, session.state.selected.as_ref()).filter(|_| !session.state.playing);
     let is_selected = |flight: &FlightView| session.state.selected == Some(Selection::Message(flight.id.clone()));
-    let in_hand = next.filter(|it| is_selected(it) || !is_routine(scene, it) && clip.is_none());
+    let in_hand = next.filter(|it| is_selected(it) || !is_routine(scene, it) && clip.is_none() && !session.is_manual());
     let (mut placed, mut below) = (Vec::new(), Vec::new());
     for (place, button) in sandbox.moves(in_hand) {
         match place {
@@ -48,20 +52,18 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
         has_search.then_some("has-search"),
         dials.is_some().then_some("has-dials"),
     );
+    let seeking = session.clone();
+    let on_seek = Callback::from(move |event| seeking.jump(Command::Seek { event }));
     html! {
         <div class="frame">
             <div {class}>
                 { sandbox.narrator() }
                 { sandbox.stage(subjects, in_hand, placed) }
-                <div class="ask">
-                    { search_status(session, scene) }
-                    if let Some(actions) = &scene.actions {
-                        <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={session.on_action()} />
-                    }
-                </div>
+                <div class="ask">{ search_status(session, scene) }</div>
                 <div class="move-bar" role="group" aria-label={t!("moves")}>
                     { dials.map(|load| draw_dials(load, session.on_action())) }
                     <>{ for below }</>
+                    if clip.is_none() { { time_slider(scene.clock.event, scene.clock.events, &mut session.state.captions.events(), &on_seek) } }
                 </div>
                 <div class="way-on">{ sandbox.time_buttons() }</div>
             </div>
@@ -83,6 +85,8 @@ impl Sandbox<'_> {
                 _ => in_hand.map(|flight| flight.id.clone()),
             },
             moves,
+            by_hand: session.is_manual().then(|| self.act(false).reform(|label| vec![label])),
+            is_formal: session.state.is_formal,
             on_select: Callback::from(move |new| {
                 selecting.select(Some(new).filter(|it| Some(it) != selected.as_ref()))
             }),
@@ -90,6 +94,10 @@ impl Sandbox<'_> {
         };
         // Another cluster needs rows of another height.
         let key = format!("{} {} {}", scene.protocol, scene.scenario.servers, scene.scenario.clients);
-        html! { <Stage {key} session={session.clone()} {floor} {subjects} lends_view={*lends_view} /> }
+        // Pictures and animations only have the stage.
+        let AppState { captions, dialog, .. } = &*session.state;
+        let is_filmed = *dialog == Some(Dialog::Share) && !captions.is_empty();
+        let subtitle = is_filmed.then(|| captions.at(scene.clock.event).unwrap_or_default().to_owned());
+        html! { <Stage {key} session={session.clone()} {floor} {subjects} lends_view={*lends_view} {subtitle} /> }
     }
 }

@@ -1,35 +1,63 @@
-//! Keeps a run with the clock, from the reader's first move on.
+//! Keeps a run with the clock, from the reader's first move or caption on.
 
 use quorum_scene_core::{Recording, i18n::say};
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
 
-use crate::{files::RunKeeper, run::Session};
+use crate::{
+    files::RunKeeper,
+    run::{Captions, Session, state::AppAction},
+};
 
 /// Saves the run whenever time stops, while it `is_on`. Returns whether the browser has refused.
 #[hook]
-pub fn use_keeping(session: &Session, kept: Option<String>, opened: Option<&Recording>, is_on: bool) -> bool {
+pub fn use_keeping(
+    session: &Session,
+    kept: Option<String>,
+    opened: Option<&(Recording, Captions)>,
+    is_on: bool,
+) -> bool {
     let keeper = use_memo((), |()| RunKeeper::new(kept));
-    let latest = use_mut_ref(|| opened.map(|run| (run.scenario.clone(), run.actions.clone())));
+    let latest = use_mut_ref(|| opened.cloned());
     let is_lost = use_state_eq(|| false);
     let scene = session.scene().filter(|_| is_on && !session.state.playing);
-    let moment = scene.map(|scene| (say(&scene.title), scene.clock.branch, scene.clock.event, scene.clock.events));
+    let moment = scene.map(|it| (say(&it.title), it.digest.clone(), it.clock.branch, it.clock.events));
     let (session, setter) = (session.clone(), is_lost.setter());
-    use_effect_with(moment, move |moment| {
-        let Some((name, ..)) = moment.clone() else { return };
+    use_effect_with((moment, session.state.captions.clone()), move |(moment, captions)| {
+        let (Some((name, ..)), mut captions) = (moment.clone(), captions.clone()) else { return };
         spawn_local(async move {
             let Ok(json) = session.save().await else { return };
-            let Ok(Recording { scenario, actions, .. }) = Recording::parse(&json) else { return };
-            let before = latest.replace(Some((scenario.clone(), actions.clone())));
-            // Another cluster, a new start or another branch mustn't replace the moves that are kept.
-            if before.as_ref().is_some_and(|(cluster, earlier)| *cluster != scenario || !actions.starts_with(earlier)) {
-                keeper.start_another();
+            let Ok(run) = Recording::parse(&json) else { return };
+            let before = latest.take();
+            if let Some((earlier, _)) = &before
+                && let Some(fork) = first_difference(earlier, &run)
+            {
+                let is_continued = earlier.scenario == run.scenario && run.actions.starts_with(&earlier.actions);
+                // Another cluster, a new start or another branch mustn't replace the moves and captions that are kept.
+                if !is_continued || captions.events().any(|event| event >= fork) {
+                    keeper.start_another();
+                    captions = captions.before(fork);
+                    session.state.dispatch(AppAction::Captions(captions.clone()));
+                }
             }
-            let has_moved = !actions.is_empty() && before.is_none_or(|(_, earlier)| earlier != actions);
-            if has_moved || keeper.has_saved() {
-                setter.set(!keeper.save(name, false, json));
+            let is_empty = run.actions.is_empty() && captions.is_empty();
+            let has_changed =
+                before.is_none_or(|(earlier, told)| (&earlier.actions, &told) != (&run.actions, &captions));
+            if has_changed && !is_empty || keeper.has_saved() {
+                setter.set(!keeper.save(name, false, captions.add_to(json)));
             }
+            latest.replace(Some((run, captions)));
         });
     });
     *is_lost
+}
+
+/// The first event that only one of the runs has. Events that follow by themselves at the end don't count.
+fn first_difference(earlier: &Recording, run: &Recording) -> Option<u32> {
+    if earlier.scenario != run.scenario {
+        return Some(0);
+    }
+    let same = earlier.actions.iter().zip(&run.actions).take_while(|(one, other)| one == other).count();
+    let moves = [earlier, run].into_iter().filter_map(|it| Some(it.actions.get(same)?.event));
+    moves.chain((run.events < earlier.events).then_some(run.events + 1)).min()
 }

@@ -10,75 +10,47 @@ mod selected;
 mod view;
 mod warm_up;
 
-use std::rc::Rc;
+use std::{rc::Rc, sync::Arc};
 
-use quorum_lesson_core::BoardRun;
-use quorum_scene_core::{Command, Recording, Scenario, Text, i18n::say};
-use yew::{Callback, ContextProvider, Html, Properties, component, html, use_memo, use_state_eq};
+use quorum_scene_core::{Command, Recording, Scenario, i18n::say};
+use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
 
 use self::{bar::SandboxBar, frame::SandboxFrame, keeping::use_keeping, warm_up::use_warm_up};
 use super::{
-    details::Detail,
-    panels::{dialog, fallback_link, run_failed},
+    panels::{dialog, fallback_link},
     review::{draw_code, use_review},
     screen::{Drawer, ScreenRoot, bar_between_scenes, open_tab, use_cards},
-    tool::{RunSource, Tool},
+    waiting::part,
 };
 use crate::{
-    files::KeptRun,
     platform::{
+        on_demand::on_demand,
         query::{Layout, Query, use_query},
         use_stable, use_title,
     },
     run::{
+        Captions,
+        playback::Clip,
         state::{AppAction, Tab},
         use_inspected_node, use_keys, use_session,
     },
     t,
-    tools::setup::{Variant, default_scenario},
+    tools::setup::{SetupPanel, Variant, default_scenario},
     widgets::{Styled, replaced_toast, toast},
 };
 
 #[derive(Properties, PartialEq)]
-pub struct SandboxPageProps {
+pub struct TimedPageProps {
     /// The ID of the protocol to start with, or `None` for the first one.
-    #[prop_or_default]
     pub protocol: Option<String>,
     /// The recording to open, if there is one.
-    #[prop_or_default]
     pub run: Option<Rc<str>>,
     /// The ID under which the browser keeps that run.
-    #[prop_or_default]
     pub kept: Option<String>,
 }
 
-#[derive(Properties, PartialEq)]
-pub struct KeptPageProps {
-    pub id: String,
-}
-
-/// The sandbox with a run from the browser's list.
 #[component]
-pub fn KeptPage(KeptPageProps { id }: &KeptPageProps) -> Html {
-    crate::platform::use_translation();
-    match &*use_memo(id.clone(), |id| KeptRun::load(id).map(|run| Rc::<str>::from(run.json))) {
-        Some(run) => html! { <SandboxPage run={run.clone()} kept={id.clone()} /> },
-        None => run_failed(&Text::new("runs-missing"), None),
-    }
-}
-
-/// The sandbox by hand if the run was played that way, or else with the clock.
-#[component]
-pub fn SandboxPage(SandboxPageProps { protocol, run, kept }: &SandboxPageProps) -> Html {
-    crate::platform::use_translation();
-    match run.clone().filter(|json| BoardRun::is_in(json)) {
-        Some(json) => Tool::ByHand(RunSource::Json { json, kept: kept.clone() }).draw("by-hand"),
-        None => html! { <TimedPage protocol={protocol.clone()} run={run.clone()} kept={kept.clone()} /> },
-    }
-}
-
-#[component]
-fn TimedPage(props: &SandboxPageProps) -> Html {
+pub fn TimedPage(props: &TimedPageProps) -> Html {
     crate::platform::use_translation();
     // The lecture view starts and ends without a new address, which would open a new run.
     let addressed = use_query();
@@ -87,7 +59,7 @@ fn TimedPage(props: &SandboxPageProps) -> Html {
     use_title(&t!("sandbox"));
     let on_layout = layout.setter();
     review.unwrap_or_else(|| html! {
-        <ContextProvider<Query> context={Query { layout: *layout, event: addressed.event, ..Query::default() }}>
+        <ContextProvider<Query> context={Query { layout: *layout, event: addressed.event, by_hand: addressed.by_hand, ..Query::default() }}>
             <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} kept={props.kept.clone()} {code} on_layout={move |layout| on_layout.set(layout)} />
         </ContextProvider<Query>>
     })
@@ -106,19 +78,26 @@ struct SandboxProps {
 #[component]
 fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps) -> Html {
     crate::platform::use_translation();
-    let (variant, Query { layout, event, .. }) = (use_state_eq(|| None::<Variant>), use_query());
+    let (variant, Query { layout, event, by_hand, .. }) = (use_state_eq(|| None::<Variant>), use_query());
     let opening = use_memo(run.clone(), |run| match run {
         Some(run) => Command::OpenRecording { json: run.to_string(), lesson: None },
         None => Command::Open(Box::new(default_scenario(protocol.as_deref()))),
     });
-    let recorded = use_memo(run.clone(), |run| Recording::parse(run.as_deref()?).ok());
-    let clip = recorded.as_ref().as_ref().filter(|_| layout.is_embedded()).map(crate::run::playback::Clip::of);
+    let recorded = use_memo(run.clone(), |json| {
+        let (json, run) = (json.as_deref()?, Recording::parse(json.as_deref()?).ok()?);
+        let captions = Captions::read(json, run.events);
+        Some((run, captions))
+    });
+    let recorded = recorded.as_ref().as_ref();
+    let clip = recorded.filter(|_| layout.is_embedded()).map(|(run, captions)| Clip::of(run, captions));
     let session = use_session(Some(opening));
     use_keys(&session);
     use_cards(&session);
     use_inspected_node(&session);
-    let is_ready = use_warm_up(&session, run.is_none(), clip.map(|clip| clip.from).or(event));
-    let is_lost = use_keeping(&session, kept.clone(), recorded.as_ref().as_ref(), is_ready && !layout.is_embedded());
+    let (dispatch, captions) = (session.state.dispatcher(), recorded.map(|(_, captions)| captions.clone()));
+    use_effect_with((), move |()| dispatch.dispatch(AppAction::Captions(captions.unwrap_or_default())));
+    let is_ready = use_warm_up(&session, run.is_none(), clip.map(|clip| clip.from).or(event), by_hand);
+    let is_lost = use_keeping(&session, kept.clone(), recorded, is_ready && !layout.is_embedded());
     let (opening, chosen, dispatch) = (session.clone(), variant.setter(), session.state.dispatcher());
     let on_open = use_stable(Callback::from(move |scenario: Scenario| opening.run_cluster(scenario)));
     let on_variant = use_stable(Callback::from(move |variant| chosen.set(Some(variant))));
@@ -142,7 +121,7 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
     };
     let setup = scene.as_ref().map(|scene| match code {
         Some(code) => draw_code(code),
-        None => Detail::Setup { scenario: scene.scenario.clone(), on_open, on_variant }.draw(),
+        None => setup_form(scene.scenario.clone(), on_open, on_variant),
     });
     let on = |action: AppAction| {
         let dispatch = dispatch.clone();
@@ -165,4 +144,11 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
             </ScreenRoot>
         </Styled>
     }
+}
+
+fn setup_form(scenario: Arc<Scenario>, on_open: Callback<Scenario>, on_variant: Callback<Variant>) -> Html {
+    let code = on_demand!(sandbox, scenario: Arc<Scenario>, on_open: Callback<Scenario>, on_variant: Callback<Variant> => html! {
+        <SetupPanel scenario={(*scenario).clone()} {on_open} {on_variant} />
+    });
+    part("setup", code, None)
 }

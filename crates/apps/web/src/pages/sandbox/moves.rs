@@ -34,7 +34,12 @@ pub fn list(scene: &Scene, writes: u32) -> Vec<QuickMove> {
     // Under load, the dials make the requests.
     let clients = scene.nodes.iter().filter(|node| node.id.is_client() && scene.load.is_none());
     let requests = clients.filter_map(|client| request(scene, client, writes));
-    let faults = members.iter().flat_map(|node| [crash(node), isolate(node)]);
+    // By hand, dropping its letters isolates a node, and its timers need a button.
+    let is_manual = scene.actions.is_some();
+    let faults = members.iter().flat_map(|node| [crash(node), if is_manual { time_out(node) } else { isolate(node) }]);
+    let waiting =
+        scene.nodes.iter().filter(|node| is_manual && has_servers && node.id.is_client() && !node.timers.is_empty());
+    let faults = faults.chain(waiting.map(time_out));
     requests.chain(faults).chain(split(scene, &Vec::from_iter(members.iter().map(|node| node.id)), target.id)).collect()
 }
 
@@ -70,6 +75,13 @@ fn crash(node: &NodeView) -> QuickMove {
         NodeStatus::Down => on_node("crash", "heal", "restart", t!("act-restart"), node.id),
         _ => on_node("crash", "power", "crash", t!("act-crash"), node.id),
     }
+}
+
+/// Lets the timer expire that's due first.
+fn time_out(node: &NodeView) -> QuickMove {
+    let timer = node.timers.iter().filter(|_| node.status == NodeStatus::Up).min_by_key(|timer| timer.due_us);
+    let labels = Vec::from_iter(timer.map(|timer| timer.fire.clone()));
+    QuickMove { id: "timeout", place: Place::Node(node.id), icon: "timer", words: t!("runs-verb-timeout"), labels }
 }
 
 fn isolate(node: &NodeView) -> QuickMove {

@@ -13,7 +13,7 @@ const LOOK_EVERY_US: usize = 45_000;
 
 /// Whether the run is ready to be shown. A new cluster first elects its leader, and a shared run can open at an `event`.
 #[hook]
-pub fn use_warm_up(session: &Session, is_new: bool, event: Option<u32>) -> bool {
+pub fn use_warm_up(session: &Session, is_new: bool, event: Option<u32>, is_by_hand: bool) -> bool {
     let is_ready = use_state_eq(|| false);
     let (session, ready) = (session.clone(), is_ready.setter());
     let is_open = *is_ready || session.scene().is_some_and(|scene| scene.cards.is_some());
@@ -24,6 +24,9 @@ pub fn use_warm_up(session: &Session, is_new: bool, event: Option<u32>) -> bool 
                 _ if is_new => warm_up(&session, &scene).await,
                 Some(event) => session.show(Command::Seek { event }).await,
                 None => {}
+            }
+            if is_by_hand {
+                session.show(Command::Manual { on: true }).await;
             }
             ready.set(true);
         });

@@ -29,6 +29,7 @@ pub fn open_tab(scene: &Scene, has_card: bool, chosen: Option<Tab>) -> Tab {
     match chosen {
         Some(Tab::Timeline) => Tab::Timeline,
         _ if scene.why.is_some() || scene.without.is_some() => Tab::State,
+        Some(Tab::Moves) if scene.actions.is_none() => Tab::State,
         Some(tab) => tab,
         None if has_card => Tab::Protocol,
         None if scene.has_rules => Tab::Rules,
@@ -90,6 +91,7 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
             </div>
         },
         Tab::State => Detail::State { session: session.clone(), scene: scene.clone() }.draw(),
+        Tab::Moves => Detail::Actions { session: session.clone(), scene: scene.clone() }.draw(),
         Tab::Timeline => {
             let (session, scene) = (session.clone(), scene.clone());
             Detail::Timeline { session, scene, axis, lists_picture, has_transport: setup.is_some() }.draw()
@@ -107,6 +109,7 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
                 // The real protocol's rules would give the next one away.
                 if card.is_some() { { tab_button(Tab::Protocol, "protocol", t!("protocol-yours")) } } else if scene.has_rules { { tab_button(Tab::Rules, "rules", t!("rules")) } }
                 if setup.is_none() { { tab_button(Tab::Story, "story", t!("screen-story")) } }
+                if setup.is_some() && session.is_manual() { { tab_button(Tab::Moves, "moves", t!("runs-verbs")) } }
                 { tab_button(Tab::State, "state", t!("rules-tab-state")) }
                 { tab_button(Tab::Timeline, "timeline", t!("screen-timeline")) }
                 <button ref={close_button} class="icon-btn" data-action="close-drawer" aria-label={if setup.is_some() { t!("close") } else { t!("details-back") }} onclick={close}>{ draw_icon("close") }</button>

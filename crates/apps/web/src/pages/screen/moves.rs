@@ -63,6 +63,14 @@ impl Place {
         common.retain(|node| nodes.contains(node) && labels.iter().all(|label| ends(label).contains(node)));
         common.iter().find(|node| node.is_client()).or(common.first()).map_or(Self::Nowhere, |node| Self::Node(*node))
     }
+
+    /// The only server that a button's actions name, as in a request to remove it.
+    fn of_target(labels: &[String], nodes: &[NodeId]) -> Option<Self> {
+        let words = labels.iter().flat_map(|label| label.split([' ', '|', '>']));
+        let mut servers = words.filter_map(|word| word.parse::<NodeId>().ok()).filter(|node| !node.is_client());
+        let first = servers.next().filter(|node| nodes.contains(node))?;
+        servers.all(|other| other == first).then_some(Self::Node(first))
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -139,8 +147,8 @@ fn verbs(lesson: &LessonView, step: &Step) -> Vec<String> {
     verbs
 }
 
-/// The moves, for the message `in_hand`. Unless the board `has_nodes`, none of them has a place.
-pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, has_nodes: bool) -> Vec<Move> {
+/// The moves, for the message `in_hand`. If the board `is_about_servers`, a request is on the server that it names.
+pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, is_about_servers: bool) -> Vec<Move> {
     let Some(lesson) = scene.lesson.as_ref().filter(|it| it.puzzle.is_some() || is_free_play(it)) else {
         return Vec::new();
     };
@@ -154,7 +162,9 @@ pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, has_nodes:
         let is_possible = is_open && !button.actions.is_empty();
         let ways = Vec::from_iter(is_possible.then(|| way(&[], String::new(), button.actions.clone())));
         let declared = step.frame.puzzle.iter().flat_map(|puzzle| &puzzle.buttons).find(|own| own.id == button.id);
-        let place = declared.map_or(Place::Nowhere, |own| Place::of_actions(&own.acts, &nodes));
+        let labels = declared.map_or(&[][..], |own| &own.acts);
+        let target = Place::of_target(labels, &nodes).filter(|_| is_about_servers);
+        let place = target.unwrap_or_else(|| Place::of_actions(labels, &nodes));
         Move { id: button.id.clone(), place, icon: None, words: button_name(&button.id), left: None, ways }
     });
     let of_verb = |verb: String| {
@@ -173,11 +183,7 @@ pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, has_nodes:
             id: verb,
         }
     };
-    let mut moves = Vec::from_iter(verbs(lesson, step).into_iter().map(of_verb).chain(named));
-    if !has_nodes {
-        moves.iter_mut().for_each(|own| own.place = Place::Nowhere);
-    }
-    moves
+    verbs(lesson, step).into_iter().map(of_verb).chain(named).collect()
 }
 
 fn budget(lesson: &LessonView) -> &[BudgetView] {
@@ -271,6 +277,16 @@ mod tests {
         assert_eq!(place("cut n1|c1"), Place::Node(nodes[3]));
         for labels in ["crash n1; crash n2", "crash n9", "crash *", "heal"] {
             assert_eq!(place(labels), Place::Nowhere, "{labels}");
+        }
+    }
+
+    #[test]
+    fn a_request_can_be_on_the_only_server_that_it_names() {
+        let nodes = [NodeId::server(1), NodeId::server(2), NodeId::client(1)];
+        let place = |labels: &str| Place::of_target(&Vec::from_iter(labels.split("; ").map(str::to_owned)), &nodes);
+        assert_eq!(place("invoke c1 work n2 20; invoke c1 visit"), Some(Place::Node(nodes[1])));
+        for labels in ["invoke c1 visit", "invoke c1 leave n1; invoke c1 leave n2", "invoke c1 leave n9"] {
+            assert_eq!(place(labels), None, "{labels}");
         }
     }
 

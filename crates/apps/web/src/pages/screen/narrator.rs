@@ -5,12 +5,12 @@ use quorum_scene_core::{LessonView, TaskView};
 use yew::{Callback, Html, html};
 
 use super::{
+    super::details::Detail,
     player::Player,
     reading::Reading,
     script::{Heading, Situation},
 };
 use crate::{
-    details::Actions,
     lesson::{draw_search, score, turn},
     run::{controls::chooses_events, field_text, selection::Selection},
     t,
@@ -140,9 +140,7 @@ impl Player<'_> {
                 { draw_search(&lesson.task) }
                 { score(&lesson.task, &Callback::from(move |()| searching.search_for_step())) }
                 if is_searching { { search_status(session, scene) } }
-                if let Some(actions) = scene.actions.as_ref().filter(|_| chooses_events(scene)) {
-                    <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={session.on_action()} />
-                }
+                if chooses_events(scene) { { Detail::Actions { session: session.clone(), scene: self.props.scene.clone() }.draw() } }
             </>
         }
     }

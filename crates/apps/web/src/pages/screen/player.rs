@@ -99,7 +99,8 @@ impl<'a> Player<'a> {
             next == Next::Leave && part.breaks_after(situation.lesson.step) && !surroundings.layout.is_for_show();
         text.extend(has_break.then(|| paragraph(t!("screen-part-done", number = part.number, of = part.of))));
         let in_hand = in_hand(&props.scene, props.session.state.selected.as_ref());
-        let moves = moves::list(&props.scene, situation.step, in_hand, surroundings.subjects.has_nodes(&props.scene));
+        let moves =
+            moves::list(&props.scene, situation.step, in_hand, surroundings.subjects.is_about_servers(&props.scene));
         let renderer = ProseRenderer { legend: props.scene.legend.clone() };
         Self { props, situation, reading, set_reading, surroundings, heading, text, next, moves, renderer }
     }

@@ -3,16 +3,19 @@
 use std::cell::RefCell;
 
 use quorum_kernel::{
-    Text,
+    NodeId, Text,
     inspect::{Arrangement, Picture},
 };
 use quorum_lesson_core::views::{PICTURE, PLAY_MODULO, PLAY_POINTS, PLAY_RING, RING};
 use quorum_scene_core::{Command, Scene, ViewBody, i18n::say};
-use yew::{Callback, Html, Properties, classes, component, hook, html, use_effect_with, use_force_update, use_memo};
+use yew::{
+    Callback, Html, Properties, classes, component, hook, html, use_effect_with, use_force_update, use_memo,
+    use_mut_ref,
+};
 
 use super::{super::details::Detail, compared::Compared};
 use crate::{
-    board::{Floor, FloorProps, PictureStage, has_own_drawing, is_broken, letter_in_hand, shared_stakes},
+    board::{Floor, FloorProps, PictureStage, has_own_drawing, is_broken, letter_in_hand, lineup, shared_stakes},
     details::views::{has_names, ring_playground, simple_ring, use_axis, view_panel},
     run::{
         Session,
@@ -40,9 +43,9 @@ impl Subjects {
         self.chosen == NETWORK
     }
 
-    /// Whether the board has nodes, so that moves can be on them. A chart has none, and a trace has no room.
-    pub fn has_nodes(&self, scene: &Scene) -> bool {
-        self.has_cards() || self.chosen == PICTURE && !matches!(picture(scene), Some(Picture::Spans(_)))
+    /// Whether it shows what happens to the servers, and not who asks for that, as a ring, a chart and a trace do.
+    pub fn is_about_servers(&self, scene: &Scene) -> bool {
+        !self.has_cards() && (self.chosen != PICTURE || matches!(picture(scene), Some(Picture::Spans(_))))
     }
 }
 
@@ -66,11 +69,14 @@ pub struct StageProps {
     pub subjects: Subjects,
     /// Whether the engine's open view is the drawer's.
     pub lends_view: bool,
+    /// A line below the board.
+    #[prop_or_default]
+    pub subtitle: Option<String>,
 }
 
 /// Give it the step as its key.
 #[component]
-pub fn Stage(StageProps { session, floor, subjects, lends_view }: &StageProps) -> Html {
+pub fn Stage(StageProps { session, floor, subjects, lends_view, subtitle }: &StageProps) -> Html {
     crate::platform::use_translation();
     let (scene, axis, Subjects { all: subjects, chosen, choose }) = (&floor.scene, use_axis(), subjects);
     let moved_keys = use_moved_keys(Some(scene.clone()));
@@ -88,6 +94,7 @@ pub fn Stage(StageProps { session, floor, subjects, lends_view }: &StageProps) -
         let own = id.clone();
         html! { <button data-view={id.clone()} aria-pressed={(chosen == id).to_string()} onclick={choose.reform(move |_| own.clone())}>{ title(scene, id) }</button> }
     };
+    let with_moves = use_nodes_with_moves(floor);
     let drawing = view.map(|view| match &view.body {
         ViewBody::Ring(ring) if is_playground => ring_playground(scene, ring, chosen),
         _ if picture_of(scene).is_some() => {
@@ -95,11 +102,13 @@ pub fn Stage(StageProps { session, floor, subjects, lends_view }: &StageProps) -
         }
         // Without its tables, a ring doesn't wait for the other views' code.
         ViewBody::Ring(ring) if has_names(ring) => {
-            let drawing = simple_ring(scene, ring, &moved_keys, &floor.on_select.reform(Selection::Node));
+            let drawing = simple_ring(floor, ring, &moved_keys, &with_moves);
             view_panel(view, html! { <Styled file="ring.css">{ drawing }</Styled> })
         }
         _ => Detail::View { session: session.clone(), scene: scene.clone(), axis }.draw(),
     });
+    let has_seats = picture_of(scene).is_some()
+        || view.is_none_or(|view| matches!(&view.body, ViewBody::Ring(ring) if has_names(ring) && !is_playground));
     let is_trace = matches!(picture(scene), Some(Picture::Spans(_)));
     let trends = scene.load.as_ref().filter(|_| is_real_time(scene) && !is_trace).map(|load| draw_trends(load));
     let is_loading = (is_outdated || scene.cards.is_none()) && session.state.problem.is_none();
@@ -109,6 +118,7 @@ pub fn Stage(StageProps { session, floor, subjects, lends_view }: &StageProps) -
             if *chosen != NETWORK {
                 { shared_stakes(scene.lesson.iter().flat_map(|lesson| &lesson.stakes).collect()) }
                 <div class="canvas">{ drawing }</div>
+                <>if !has_seats { { lineup(floor, &with_moves, &|_| Default::default()) } }</>
                 { letter_in_hand(floor) }
             } else if is_compared(scene) {
                 <Compared leader={session.clone()} floor={floor.clone()} />
@@ -116,8 +126,22 @@ pub fn Stage(StageProps { session, floor, subjects, lends_view }: &StageProps) -
                 <Floor ..floor.clone() />
             }
             { trends }
+            if let Some(words) = subtitle { <p class="subtitle">{ words }</p> }
         </section>
     }
+}
+
+/// The nodes that have had a move. They stay on the board without one, so that nothing jumps.
+#[hook]
+fn use_nodes_with_moves(floor: &FloorProps) -> Vec<NodeId> {
+    let all = use_mut_ref(Vec::new);
+    let mut all = all.borrow_mut();
+    for node in floor.moves.iter().filter_map(|own| own.node) {
+        if !all.contains(&node) {
+            all.push(node);
+        }
+    }
+    floor.scene.nodes.iter().map(|node| node.id).filter(|node| all.contains(node)).collect()
 }
 
 /// A still of a step, with the subject that it starts with.
@@ -138,9 +162,10 @@ fn is_compared(scene: &Scene) -> bool {
 
 /// The IDs of the views that the learner can choose between. Most pictures are part of the cards.
 fn subjects(scene: &Scene) -> Vec<String> {
-    // The sandbox has them all. Under load, the picture says more than the letters.
-    let mut all =
-        if scene.load.is_some() { [PICTURE, NETWORK] } else { [NETWORK, PICTURE] }.map(str::to_owned).to_vec();
+    // The sandbox has them all. Under load, the picture says more than the letters, unless those wait for the reader.
+    let mut all = if scene.load.is_some() && scene.actions.is_none() { [PICTURE, NETWORK] } else { [NETWORK, PICTURE] }
+        .map(str::to_owned)
+        .to_vec();
     all.extend(scene.views.iter().map(|view| view.id.clone()).filter(|id| id == RING));
     let listed = scene.lesson.as_ref().map_or(&all[..], |lesson| &lesson.views);
     let of_view = |id: &str| match (id, picture(scene)) {

@@ -253,7 +253,6 @@ impl Player<'_> {
         });
         let is_held = in_hand.is_some() && puzzle_of(scene).is_some_and(|puzzle| puzzle.held == in_hand);
         let floor = FloorProps {
-            scene: scene.clone(),
             stakes: self.situation.step.frame.stakes.clone().unwrap_or_else(|| source.stakes.clone()),
             is_playing: self.situation.is_playing,
             choices: nodes,
@@ -264,6 +263,7 @@ impl Player<'_> {
             moves: self.placed_moves(),
             repairs: self.repairs(),
             on_select,
+            ..FloorProps::still(scene.clone())
         };
         html! { <Stage key={self.situation.lesson.step} session={session.clone()} {floor} subjects={self.surroundings.subjects.clone()} {lends_view} /> }
     }

@@ -2,6 +2,8 @@
 
 use quorum_scene_core::Recording;
 
+use crate::run::Captions;
+
 /// The numbers of the events before its start and at its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Clip {
@@ -10,10 +12,12 @@ pub struct Clip {
 }
 
 impl Clip {
-    /// From the start of the lesson's step, or else from the first manual action, up to the cursor.
-    pub fn of(recording: &Recording) -> Self {
-        let to = recording.cursor.unwrap_or(recording.events);
+    /// From the start of the lesson's step, or else from the first manual action, up to the cursor. With captions, it
+    /// starts at the first one, and includes the last one.
+    pub fn of(recording: &Recording, captions: &Captions) -> Self {
+        let to = recording.cursor().max(captions.events().next_back().unwrap_or(0));
         let first_action = recording.actions.first().map(|action| action.event.saturating_sub(1));
-        Self { from: recording.step_from.or(first_action).filter(|from| *from < to).unwrap_or(0), to }
+        let starts = [captions.events().next(), recording.step_from.or(first_action)];
+        Self { from: starts.into_iter().flatten().find(|from| *from < to).unwrap_or(0), to }
     }
 }

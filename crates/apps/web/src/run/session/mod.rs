@@ -93,6 +93,12 @@ impl Session {
         self.queue.ask((Command::Open(Box::new(scenario)), Recipient::PageThen(Box::new(then))));
     }
 
+    /// Repeats the reader's moves with these buggy variants.
+    pub fn set_variant(&self, mutant: Option<String>) {
+        self.search.dismiss();
+        self.jump(Command::SetVariant(mutant));
+    }
+
     /// Goes back to the run that [`Session::run_cluster`] replaced.
     pub fn reopen(&self) {
         self.state.dispatch(AppAction::Replaced(false));

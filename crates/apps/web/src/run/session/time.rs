@@ -116,6 +116,12 @@ impl Session {
         self.state.scene.as_ref().is_some_and(|scene| scene.actions.is_some())
     }
 
+    /// Ends manual mode, and starts time.
+    pub fn play_with_clock(&self) {
+        self.set_manual(false);
+        self.run(true);
+    }
+
     /// Turns manual mode on or off. The run stays open.
     pub fn set_manual(&self, on: bool) {
         if on != self.is_manual() {

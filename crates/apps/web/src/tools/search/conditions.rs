@@ -77,7 +77,14 @@ impl Vocabulary {
             let condition = json!({ &predicate.name: content });
             Some(if part.is_negated { json!({ "not": condition }) } else { condition })
         };
-        Some(json!({ "all": parts.iter().map(condition).collect::<Option<Vec<Value>>>()? }))
+        let moment = |is_later| {
+            let own = parts.iter().filter(|part| part.is_later == is_later);
+            Some(json!({ "all": own.map(condition).collect::<Option<Vec<Value>>>()? }))
+        };
+        if parts.iter().any(|part| part.is_later) {
+            return Some(json!({ "first": moment(false)?, "later": moment(true)? }));
+        }
+        moment(false)
     }
 
     /// A part as a sentence: “A running server has this role (node n1, role leader)”.
@@ -92,7 +99,8 @@ impl Vocabulary {
         // In front of an answer, “True:” would read like one.
         let denial = if part.is_negated { t!("ask-false") + " " } else { String::new() };
         let details = if given.is_empty() { String::new() } else { format!(" ({})", given.join(&t!("list-between"))) };
-        format!("{denial}{}{details}", first_sentence(&self.say(&predicate.about)).0)
+        let moment = if part.is_later { t!("ask-later-part") + " " } else { String::new() };
+        format!("{moment}{denial}{}{details}", first_sentence(&self.say(&predicate.about)).0)
     }
 
     /// The fields for these parts. `nodes` are those of the cluster that's searched.
@@ -104,18 +112,28 @@ impl Vocabulary {
                 all.splice(index..=index, new);
                 all
             });
-            self.draw_part(part, nodes, &replace, parts.len() > 1)
+            let can_go = part.is_later || parts.iter().filter(|other| !other.is_later).count() > 1;
+            self.draw_part(part, nodes, &replace, can_go)
         };
-        let more = [parts, &[QuestionPart::default()]].concat();
-        html! {
-            <fieldset class="conditions">
-                <legend>{ t!("ask-legend") }</legend>
-                <>{ for parts.iter().enumerate().map(draw_part) }</>
-                if parts.len() < PARTS_MAX {
-                    <p><button type="button" class="btn small" data-action="add-condition" onclick={on_change.reform(move |_| more.clone())}>{ t!("ask-add") }</button></p>
-                }
-            </fieldset>
-        }
+        let add = |action: &'static str, words: String, is_later: bool| {
+            let mut more = parts.to_vec();
+            let place = if is_later { parts.len() } else { parts.partition_point(|part| !part.is_later) };
+            more.insert(place, QuestionPart { is_later, ..QuestionPart::default() });
+            html! { <button type="button" class="btn small" data-action={action} onclick={on_change.reform(move |_| more.clone())}>{ words }</button> }
+        };
+        let has_later = parts.iter().any(|part| part.is_later);
+        let moment = |legend: String, is_later: bool| {
+            html! {
+                <fieldset class="conditions">
+                    <legend>{ legend }</legend>
+                    <>{ for parts.iter().enumerate().filter(|(_, part)| part.is_later == is_later).map(draw_part) }</>
+                    if parts.len() < PARTS_MAX {
+                        <p class="line">{ add("add-condition", t!("ask-add"), is_later) }if !has_later { { add("add-later", t!("ask-later"), true) } }</p>
+                    }
+                </fieldset>
+            }
+        };
+        html! { <>{ moment(t!("ask-legend"), false) }if has_later { { moment(t!("ask-later-legend"), true) } }</> }
     }
 
     fn draw_part(
@@ -127,9 +145,10 @@ impl Vocabulary {
     ) -> Html {
         let Some(predicate) = self.predicates.get(part.predicate) else { return Html::default() };
         let index = |event: Event| event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize;
-        let (is_negated, negated) = (part.is_negated, part.clone());
-        let choose = replace
-            .reform(move |event| Some(QuestionPart { predicate: index(event), is_negated, ..QuestionPart::default() }));
+        let (is_negated, is_later, negated) = (part.is_negated, part.is_later, part.clone());
+        let choose = replace.reform(move |event| {
+            Some(QuestionPart { predicate: index(event), is_negated, is_later, ..QuestionPart::default() })
+        });
         let negate =
             replace.reform(move |event| Some(QuestionPart { is_negated: index(event) == 1, ..negated.clone() }));
         let option = |(index, predicate): (usize, &Predicate)| {
@@ -229,7 +248,7 @@ mod tests {
     fn part(name: &str, values: &[(&str, &str)]) -> QuestionPart {
         let predicate = raft().predicates.iter().position(|predicate| predicate.name == name).expect("Raft has it");
         let values = values.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
-        QuestionPart { predicate, is_negated: false, values }
+        QuestionPart { predicate, values, ..QuestionPart::default() }
     }
 
     #[test]
@@ -242,6 +261,13 @@ mod tests {
         let all =
             json!([{"role": {"node": "n1", "role": "leader"}}, {"leader": {"term": 2}}, {"not": {"term-at-least": 1}}]);
         assert_eq!(raft().condition(&parts, &[NodeId::server(1)]), Some(json!({ "all": all })));
+    }
+
+    #[test]
+    fn later_parts_are_a_second_moment() {
+        let parts = [part("leader", &[]), QuestionPart { is_later: true, ..part("no-leader", &[]) }];
+        let both = json!({"first": {"all": [{"leader": {}}]}, "later": {"all": [{"no-leader": {}}]}});
+        assert_eq!(raft().condition(&parts, &[]), Some(both));
     }
 
     #[test]

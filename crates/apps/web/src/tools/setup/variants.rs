@@ -6,7 +6,7 @@ use quorum_scene_core::i18n::say;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
-use crate::t;
+use crate::{run::controls::join_variants, t};
 
 /// One list for each chosen variant, and an empty one. Without `on_change`, they only show the choice.
 pub fn variant_choosers(
@@ -19,14 +19,12 @@ pub fn variant_choosers(
     let chosen: Vec<String> = joined_ids(mutant).map(str::to_owned).collect();
     let chooser = |place: usize| {
         let (own, all) = (chosen.get(place), chosen.clone());
-        let listed = Vec::from_iter(known.iter().map(|(id, _)| id.clone()));
+        let protocol = protocol.to_owned();
         let changed = move |event: Event| {
             let mut all = all.clone();
             all.resize(all.len().max(place + 1), String::new());
             all[place] = event.target_unchecked_into::<HtmlSelectElement>().value();
-            // If two variants change the same rule, the later one counts. So their order is always the protocol's.
-            let all = Vec::from_iter(listed.iter().filter(|id| all.contains(id)).cloned());
-            (!all.is_empty()).then(|| all.join("+"))
+            join_variants(&protocol, &all)
         };
         let offered = known.iter().filter(|(id, _)| Some(id) == own || !chosen.contains(id));
         html! {

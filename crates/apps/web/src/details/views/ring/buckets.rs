@@ -4,7 +4,7 @@ use quorum_kernel::{
     NodeId,
     inspect::{Arrangement, KeyOwner, Ring, RingKey, Tone},
 };
-use quorum_scene_core::{Scene, i18n::name};
+use quorum_scene_core::Scene;
 use yew::{Callback, Html, classes, html};
 
 use super::places::color;
@@ -19,10 +19,22 @@ const ROWS_MIN: usize = 4;
 /// The room above the boxes, for the count of moved keys and for keys that aren't stored yet.
 const TOP: usize = 36;
 
-/// Draws the boxes. The keys in `moved` are highlighted, and `on_answer` gets the server that the learner chooses.
-/// `None` if the scheme has a ring.
-pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<NodeId>) -> Option<Html> {
+/// Each box's server and keys. `None` if the scheme has a ring.
+pub fn owners<'a>(scene: &'a Scene, ring: &Ring) -> Option<&'a [KeyOwner]> {
     let (Arrangement::Buckets(owners), []) = (&scene.arrangement, &ring.points[..]) else { return None };
+    Some(owners)
+}
+
+/// Draws the boxes above their servers' `seats`. The keys in `moved` are highlighted, and `on_answer` gets the server that
+/// the learner chooses.
+pub fn draw(
+    scene: &Scene,
+    ring: &Ring,
+    owners: &[KeyOwner],
+    moved: &[String],
+    on_answer: &Callback<NodeId>,
+    seats: Html,
+) -> Html {
     let rows = owners.iter().map(|owner| owner.keys.len().div_ceil(KEYS_PER_ROW)).fold(ROWS_MIN, usize::max);
     let (width, floor) = (owners.len() * WIDTH, TOP + rows * PITCH + 8);
     let answers = answer_nodes(scene);
@@ -32,8 +44,7 @@ pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<N
         html! {
             <g class={classes!("bucket", color(node), answer, is_idle.then_some("idle"))} data-point={node.to_string()}
                 transform={format!("translate({} 0)", index * WIDTH)} onclick={answer.map(|_| on_answer.reform(move |_| node))}>
-                <rect x="4" y={TOP.to_string()} width={(WIDTH - 8).to_string()} height={(floor - TOP + 22).to_string()} rx="8" />
-                <text x={(WIDTH / 2).to_string()} y={(floor + 13).to_string()}>{ name(&node) }</text>
+                <rect x="4" y={TOP.to_string()} width={(WIDTH - 8).to_string()} height={(floor - TOP).to_string()} rx="8" />
             </g>
         }
     };
@@ -52,13 +63,14 @@ pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<N
         }
     };
     let summary: Vec<String> = owners.iter().map(|owner| format!("{}: {}", owner.node, owner.keys.join(" "))).collect();
-    Some(html! {
-        <div class="simple-ring buckets">
-            <svg viewBox={format!("0 0 {width} {}", floor + 26)} role="img" aria-label={summary.join("; ")}>
+    html! {
+        <div class="simple-ring buckets" style={format!("--width:{width};--height:{floor}")}>
+            <svg viewBox={format!("0 0 {width} {}", floor + 1)} role="img" aria-label={summary.join("; ")}>
                 <g>{ for owners.iter().enumerate().map(bucket) }</g>
                 <g>{ for ring.keys.iter().map(key) }</g>
                 if !moved.is_empty() { <text x={(width / 2).to_string()} y="20">{ t!("ring-moved", n = moved.len()) }</text> }
             </svg>
+            { seats }
         </div>
-    })
+    }
 }

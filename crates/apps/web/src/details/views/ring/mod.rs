@@ -11,14 +11,26 @@ use quorum_scene_core::Scene;
 use yew::{Callback, Html, html};
 
 pub use self::{picture::has_names, playground::draw as ring_playground};
-use crate::t;
+use crate::{
+    board::{FloorProps, lineup},
+    run::selection::Selection,
+    t,
+};
 
-/// The ring, and a short table with the same information. The keys in `moved` are highlighted. `on_answer` gets the
-/// server that the learner chooses as an answer.
-pub fn simple_ring(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<NodeId>) -> Html {
-    buckets::draw(scene, ring, moved, on_answer).unwrap_or_else(|| {
-        html! { <div class="simple-ring">{ picture::draw(scene, ring, moved, on_answer) }{ picture::legend(scene, ring) }</div> }
-    })
+/// The ring, and a seat for each of its servers and for each node `with_moves`. The keys in `moved` are highlighted.
+pub fn simple_ring(floor: &FloorProps, ring: &Ring, moved: &[String], with_moves: &[NodeId]) -> Html {
+    let (scene, on_answer) = (&floor.scene, floor.on_select.reform(Selection::Node));
+    let others = |servers: &[NodeId]| Vec::from_iter(with_moves.iter().copied().filter(|node| !servers.contains(node)));
+    if let Some(owners) = buckets::owners(scene, ring) {
+        let servers = Vec::from_iter(owners.iter().map(|owner| owner.node));
+        let seats = |nodes: &[NodeId]| lineup(floor, nodes, &|node| (places::color(node).into(), String::new()));
+        let below = html! { <>{ seats(&servers) }{ seats(&others(&servers)) }</> };
+        return buckets::draw(scene, ring, owners, moved, &on_answer, below);
+    }
+    let servers = places::nodes(ring);
+    let nodes = [others(&servers), servers].concat();
+    let seats = lineup(floor, &nodes, &|node| (places::color(node).into(), picture::summary(scene, ring, node)));
+    html! { <div class="simple-ring">{ picture::draw(scene, ring, moved, &on_answer) }{ seats }</div> }
 }
 
 /// The ring, with tables of all of its nodes, keys and ranges.

@@ -17,8 +17,6 @@ use crate::{run::controls::answer_nodes, t};
 const ITEMS_MAX: usize = 24;
 /// The longest name of a key that fits next to the ring.
 const NAME_CHARS_MAX: usize = 4;
-/// How many servers have room in the middle.
-const COUNTS_MAX: usize = 6;
 const RADIUS: f64 = 128.0;
 /// The distance between the centers of two neighboring labels.
 const PITCH: f64 = 25.0;
@@ -30,7 +28,7 @@ pub fn has_names(ring: &Ring) -> bool {
     ring.keys.len() <= ITEMS_MAX && ring.keys.iter().all(|key| key.key.chars().count() <= NAME_CHARS_MAX)
 }
 
-/// It's hidden from screen readers, which read a table instead.
+/// Screen readers get each key's owner.
 pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<NodeId>) -> Html {
     let is_named = has_names(ring);
     let answers = answer_nodes(scene);
@@ -71,31 +69,29 @@ pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<N
     };
     let keys = ring.keys.iter().map(between_servers).collect();
     let keys = if is_named { spread(keys, PITCH / outside) } else { keys };
+    let spoken =
+        |key: &RingKey| format!("{}: {}", key.key, owner(scene, key).as_ref().map_or_else(|| "–".to_owned(), name));
+    let owners =
+        Vec::from_iter([t!("board-ring")].into_iter().chain(ring.keys.iter().filter(|_| is_named).map(spoken)));
     html! {
-        <svg viewBox="-180 -180 360 360" aria-hidden="true">
+        <svg viewBox="-180 -180 360 360" role="img" aria-label={owners.join(", ")}>
             if ring.arcs.is_empty() { <path d={wedge(0.0, std::f64::consts::TAU, RADIUS, RADIUS)} /> }
             <g class={classes!(named_points.is_empty().then_some("dense"))}>{ for ring.arcs.iter().map(arc) }</g>
             <g>{ for named_points.iter().zip(servers).map(server) }</g>
             <g>{ for ring.keys.iter().zip(keys).map(key) }</g>
             <path class="clockwise" d="M-42-42A60 60 0 0 1 42-42m-9-1 9 1-1-9" />
-            if !moved.is_empty() { <text y="-22">{ t!("ring-moved", n = moved.len()) }</text> }
-            { key_counts(scene, ring) }
+            if !moved.is_empty() { <text y="4">{ t!("ring-moved", n = moved.len()) }</text> }
         </svg>
     }
 }
 
-/// Each server's color, share and keys.
-pub fn legend(scene: &Scene, ring: &Ring) -> Html {
-    html! {
-        <table class="board ring-owners">
-            <thead><tr>
-                <th scope="col">{ t!("board-node") }</th>
-                <th scope="col">{ t!("ring-owns") }</th>
-                <th scope="col">{ t!("ring-answers") }</th>
-            </tr></thead>
-            <tbody>{ for nodes(ring).into_iter().map(|node| row(scene, ring, node)) }</tbody>
-        </table>
+/// How many keys and how much of the ring a server has. Empty if it has no place there.
+pub fn summary(scene: &Scene, ring: &Ring, node: NodeId) -> String {
+    if !nodes(ring).contains(&node) {
+        return String::new();
     }
+    let keys = ring.keys.iter().filter(|key| owner(scene, key) == Some(node)).count();
+    t!("ring-holds", n = keys, share = share(ring.arcs.iter().filter(|arc| arc.owner == node).map(arc_len).sum()))
 }
 
 /// A name in a disc, with a line to its exact position on the ring.
@@ -124,32 +120,6 @@ fn owner(scene: &Scene, key: &RingKey) -> Option<NodeId> {
     match Vec::from_iter(owners.iter().filter(|owner| owner.keys.contains(&key.key)))[..] {
         [only] => Some(only.node),
         _ => key.holders.first().copied(),
-    }
-}
-
-/// How many keys and how much of the ring each server has, in the middle of the ring. It replaces the table on a phone.
-fn key_counts(scene: &Scene, ring: &Ring) -> Html {
-    let nodes = nodes(ring);
-    let count = |(index, node): (usize, &NodeId)| {
-        let keys = ring.keys.iter().filter(|key| owner(scene, key) == Some(*node)).count();
-        let words = format!("{} · {}", t!("ring-count", node = *node, n = keys), share_of(ring, *node));
-        html! { <text class={color(*node)} y={(index * 14).to_string()}>{ words }</text> }
-    };
-    html! { if nodes.len() <= COUNTS_MAX { <g class="key-counts">{ for nodes.iter().enumerate().map(count) }</g> } }
-}
-
-fn share_of(ring: &Ring, node: NodeId) -> String {
-    share(ring.arcs.iter().filter(|arc| arc.owner == node).map(arc_len).sum())
-}
-
-fn row(scene: &Scene, ring: &Ring, node: NodeId) -> Html {
-    let keys = ring.keys.iter().filter(|key| owner(scene, key) == Some(node));
-    html! {
-        <tr>
-            <th scope="row"><i class={color(node)} />{ name(&node) }</th>
-            <td>{ share_of(ring, node) }</td>
-            <td>{ keys.map(|key| key.key.as_str()).collect::<Vec<_>>().join(" ") }</td>
-        </tr>
     }
 }
 

@@ -1,0 +1,29 @@
+//! The instructors' pages. Their code is downloaded when one of them is opened.
+
+use yew::{Callback, Html, html};
+
+use super::{editor::EditorPage, grades::GradesPage, history::HistoryPage, waiting::page};
+use crate::{
+    files::OpenedFiles,
+    platform::{browser::GivenFile, on_demand::on_demand},
+    widgets::Styled,
+};
+
+/// `id` is a draft's, or that of a lesson to copy.
+pub fn editor_page(key: &str, id: Option<String>) -> Html {
+    page(key, on_demand!(tools, id: Option<String> => html! { <EditorPage {id} /> }))
+}
+
+pub fn grades_page(opened: OpenedFiles, on_clear: Callback<()>) -> Html {
+    let code = on_demand!(tools, opened: OpenedFiles, on_clear: Callback<()> => html! {
+        <Styled file="tools.css"><GradesPage {opened} {on_clear} /></Styled>
+    });
+    page("grades", code)
+}
+
+pub fn history_page(key: &str, file: Option<GivenFile>) -> Html {
+    page(
+        key,
+        on_demand!(tools, file: Option<GivenFile> => html! { <Styled file="tools.css"><HistoryPage {file} /></Styled> }),
+    )
+}
