@@ -202,8 +202,7 @@ fn with_key_mod_n_a_lesson_moves_the_keys_between_boxes() {
 
 /// Removes a server from the ring, or adds it again.
 fn toggle(page: &Page, server: &str) {
-    page.click("[data-move=invoke]:enabled");
-    page.click(&format!("[data-target={server}]"));
+    page.click(&format!(".lineup [data-node={server}] [data-move=invoke]:enabled"));
 }
 
 /// Lets time run until a change has settled.
@@ -214,14 +213,13 @@ fn settle(page: &Page) {
 #[test]
 fn a_double_click_only_removes_a_server_once() {
     const DOUBLE_CLICK: &str = "(button => [1, 2].map(detail =>
-        button.dispatchEvent(new MouseEvent('click', { bubbles: true, detail }))))(one('[data-move=invoke]'))";
+        button.dispatchEvent(new MouseEvent('click', { bubbles: true, detail }))))(one('[data-node=n4] [data-move=invoke]'))";
     visit("remove-once", LAPTOP.still(), |page| {
         page.open_step("modulo-vs-ring", &BEFORE_ONE_LESS, "one-less");
         let before = page.clock().event;
+        page.read("[data-node=n4] [data-move=invoke]", "Remove n4");
         page.value(DOUBLE_CLICK, Value::Null);
-        page.click("[data-target=n4]");
         page.at_event(before + 1);
-        page.see_no("[data-target]");
         page.open_drawer("state");
         page.read(".drawer .events", "invoke c1 leave n4");
         assert_eq!(page.events().iter().filter(|event| event.contains("invoke c1 leave")).count(), 1);
@@ -269,7 +267,7 @@ fn the_rings_buttons_remove_and_add_servers_until_the_goal_is_reached() {
         toggle(page, "n3");
         settle(page);
         page.see_no("[data-point=n3]");
-        page.until("n4 to have 7 keys", "all('.key-counts text').some(it => /^n4\\D+7\\b/.test(it.textContent))", "");
+        page.read(".lineup [data-node=n4]", "7 keys");
         toggle(page, "n3");
         settle(page);
         page.see("[data-done=false] [data-point=n3]");

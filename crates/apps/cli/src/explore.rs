@@ -259,7 +259,10 @@ impl Explore {
     fn condition(&self, json: &str) -> Result<serde_json::Value> {
         let advice = || format!("--until needs a condition in JSON. To list them: quorum predicates {}", self.protocol);
         let condition = serde_json::from_str(json).with_context(advice)?;
-        crate::any_protocol::listed(&self.protocol)?.condition(&condition).with_context(advice)?;
+        let (first, last) = quorum_checker::search_job::stages(&condition);
+        for stage in first.into_iter().chain([last]) {
+            crate::any_protocol::listed(&self.protocol)?.condition(stage).with_context(advice)?;
+        }
         Ok(condition)
     }
 

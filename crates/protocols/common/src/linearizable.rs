@@ -171,7 +171,7 @@ impl<R: Clone> SingleCopy<R> {
         }
         others.retain(|_, other| other.key == call.key);
         if self.undecided.contains_key(&call.key) {
-            self.try_to_resume(client, call, answer, others.into_keys().collect());
+            self.try_to_resume(client, call, answer, others.into_keys().compact_collect());
             return None;
         }
         let states = self.states(&call.key);
@@ -181,7 +181,8 @@ impl<R: Clone> SingleCopy<R> {
         while let Some(mut state) = queue.pop_front() {
             considered += 1;
             if considered + queue.len() > STATES_MAX {
-                let mut undecided = Undecided { overlapped: others.into_keys().collect(), ..Undecided::default() };
+                let mut undecided =
+                    Undecided { overlapped: others.into_keys().compact_collect(), ..Undecided::default() };
                 for (verb, count) in std::mem::take(states).into_iter().flat_map(|state| state.abandoned) {
                     let most = undecided.abandoned.entry(verb).or_default();
                     *most = count.max(*most);

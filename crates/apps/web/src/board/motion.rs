@@ -66,12 +66,22 @@ impl Board {
 
     /// A row grows with what its nodes hold. It doesn't shrink again, unless the board changes its size.
     fn hold_rows(&self) {
+        self.tighten();
         let size = format!("{} {}", self.0.offset_width(), self.0.offset_height());
         for (row, held_at) in self.all("data-held-at") {
             if held_at != size {
                 let _unset = (row.style().remove_property("min-height"), row.set_attribute("data-held-at", &size));
             }
             let _unset = row.style().set_property("min-height", &format!("{}px", row.offset_height()));
+        }
+    }
+
+    /// Lets the style sheet draw everything smaller once the rows have outgrown the board.
+    fn tighten(&self) {
+        let Ok(Some(board)) = self.0.closest(".scene") else { return };
+        if !self.0.has_attribute("data-tight") && board.scroll_height() > board.client_height() {
+            let _unset = self.0.set_attribute("data-tight", "");
+            self.all("data-held-at").iter().for_each(|(row, _)| drop(row.style().remove_property("min-height")));
         }
     }
 
@@ -113,16 +123,17 @@ impl Board {
             let back = 8 * (at.1 - to.1).signum();
             let arrow = format!("m-7 {back}l7 {}l7 {back}", -back);
             self.draw("data-onward", &name, &(curve(at, at.1.midpoint(to.1), to) + &arrow));
-            if takes_off(&letter) {
+            if is_new(&letter) {
                 let start = start(&letter, &name);
                 set_point(&letter, "from", (start.0 - at.0, start.1 - at.1));
+                take_off(&letter);
             }
             places.push((name, at));
         }
-        for (trip, name) in self.all("data-trip").into_iter().filter(|(trip, _)| self.has_ends(trip) && takes_off(trip))
-        {
+        for (trip, name) in self.all("data-trip").into_iter().filter(|(trip, _)| self.has_ends(trip) && is_new(trip)) {
             set_point(&trip, "from", start(&trip, &name));
             set_point(&trip, "to", self.portrait(&trip, "data-to"));
+            take_off(&trip);
         }
         places
     }
@@ -140,9 +151,14 @@ impl Board {
     }
 }
 
-/// Whether an element is new. Once it flies, it keeps its way.
-fn takes_off(element: &Element) -> bool {
-    !element.has_attribute("data-flies") && element.set_attribute("data-flies", "").is_ok()
+/// Once an element flies, it keeps its way.
+fn is_new(element: &Element) -> bool {
+    !element.has_attribute("data-flies")
+}
+
+/// Starts the animation. Set its points first, because Chromium doesn't update one that waits for its delay.
+fn take_off(element: &Element) {
+    let _unset = element.set_attribute("data-flies", "");
 }
 
 fn set_point(element: &HtmlElement, name: &str, (x, y): Point) {

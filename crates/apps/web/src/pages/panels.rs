@@ -34,17 +34,27 @@ pub fn dialog(
         Dialog::Search | Dialog::Ask => {
             Detail::Search { scene: session.scene()?, session, variant, has_goal: open == Dialog::Ask, on_close }.draw()
         }
-        Dialog::Share => html! { <Share {session} {lesson} {on_close} /> },
+        Dialog::Share => share_dialog(session, lesson, on_close),
         Dialog::Teach => Detail::Teach { step: session.step_id(), lesson, on_dialog, on_close }.draw(),
         Dialog::Check => Detail::Check { bundle: lesson?.bundle, on_close }.draw(),
         Dialog::Capture => Detail::Capture { session, on_close }.draw(),
-        Dialog::Runs => {
-            let close = Some(on_close.clone());
-            part("runs", on_demand!(sandbox, on_close: Callback<()> => html! { <RunsDialog {on_close} /> }), close)
-        }
+        Dialog::Runs => runs_dialog(on_close),
         // The lesson's page draws these.
         Dialog::HandIn | Dialog::Challenge => return None,
     })
+}
+
+fn share_dialog(session: Session, lesson: Option<LessonFiles>, on_close: Callback<()>) -> Html {
+    let close = on_close.clone();
+    let code = on_demand!(forms, session: Session, lesson: Option<LessonFiles>, on_close: Callback<()> => html! {
+        <Share {session} {lesson} {on_close} />
+    });
+    part("share", code, Some(close))
+}
+
+pub fn runs_dialog(on_close: Callback<()>) -> Html {
+    let close = on_close.clone();
+    part("runs", on_demand!(forms, on_close: Callback<()> => html! { <RunsDialog {on_close} /> }), Some(close))
 }
 
 /// A link to the lesson or the sandbox, for when the run can't be opened.

@@ -15,6 +15,8 @@ mod space;
 
 pub use job::{BadSearchJob, REQUESTS_MAX, SearchJob};
 pub use messages::{SearchReply, SearchRequest};
+#[doc(hidden)]
+pub use question::stages;
 pub use result::{FoundViolation, RunningSearch, SearchProgress, SearchResult};
 pub use running::begin;
 #[doc(hidden)]

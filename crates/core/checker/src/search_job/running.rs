@@ -85,8 +85,7 @@ impl Starter {
             return Err(BadSearchJob::Timed);
         }
         let space = (self.space)(job, &history)?;
-        let goal =
-            job.goal().and_then(|json| (self.parse_condition)(super::question::stages(&json.parse().ok()?).1).ok());
+        let goal = job.goal().and_then(|json| (self.parse_condition)(super::stages(&json.parse().ok()?).1).ok());
         let search = search(space.clone());
         Ok(Box::new(RunningStateSearch { space, search, goal, shortest, timing: job.timing, history }))
     }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_common::service::Service;
-use quorum_kernel::NodeId;
+use quorum_kernel::{CompactCollect, NodeId};
 use serde::Serialize;
 
 use super::{
@@ -177,7 +177,7 @@ impl Leading {
         let informed = |(id, accepted_epoch)| (id, Learner::Informed { accepted_epoch });
         Self {
             phase: LeaderPhase::Discovery,
-            learners: waiting_followers.into_iter().map(informed).collect(),
+            learners: waiting_followers.into_iter().map(informed).compact_collect(),
             heard: BTreeSet::new(),
         }
     }

@@ -13,7 +13,7 @@ use quorum_common::{
     service::Executed,
     session::{Call, Serial},
 };
-use quorum_kernel::{Effects, Input, NodeId, text};
+use quorum_kernel::{CompactCollect, Effects, Input, NodeId, text};
 use serde::Serialize;
 
 use super::{
@@ -255,7 +255,8 @@ impl Handler<'_, '_, ZooKeeper, Server> {
             self.state.clients.remove(&client);
             return self.fx.send(client, Message::Expired(id));
         }
-        let missed: BTreeSet<Event> = connection.watches.iter().filter_map(|watch| tree.missed(watch, seen)).collect();
+        let missed: BTreeSet<Event> =
+            connection.watches.iter().filter_map(|watch| tree.missed(watch, seen)).compact_collect();
         connection.watches.retain(|watch| !missed.iter().any(|event| watch.is_fired_by(event)));
         self.fx.send(client, Message::Connected { connection: id, missed });
     }

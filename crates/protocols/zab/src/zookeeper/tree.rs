@@ -8,6 +8,7 @@ use quorum_common::{
     service::{Deadline, Service},
     session::Call,
 };
+use quorum_kernel::CompactCollect;
 use serde::Serialize;
 
 use super::api::{Change, Event, Failure, Op, Outcome, Path, Queue, Watch, Watched};
@@ -90,7 +91,11 @@ impl Tree {
     /// The tree before the first transaction.
     pub fn new(creates_after_close: bool) -> Self {
         let paths = Queue::ALL.map(Queue::path).into_iter().chain([Path::root()]);
-        Self { znodes: paths.map(|path| (path, Znode::default())).collect(), creates_after_close, ..Self::default() }
+        Self {
+            znodes: paths.map(|path| (path, Znode::default())).compact_collect(),
+            creates_after_close,
+            ..Self::default()
+        }
     }
 
     pub fn is_open(&self, session: SessionId) -> bool {

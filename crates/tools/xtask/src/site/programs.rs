@@ -44,7 +44,8 @@ const SLOW_PASSES: [&str; 19] = [
 ];
 
 /// The small program that reads files, and the largest ones of each kind.
-const ALSO_SHRUNK: [&str; 4] = ["engine-files", "engine-node", "engine-search-zab", "engine-search-etcd"];
+const ALSO_SHRUNK: [&str; 5] =
+    ["engine-files", "engine-node", "engine-board-raft", "engine-search-zab", "engine-search-etcd"];
 
 /// A program that the browser runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -157,10 +158,11 @@ fn move_out_code_on_demand(project: &Project, page: &Path, out: &Path) -> Result
     for entry in fs::read_dir(&folder)? {
         let file = entry?.path();
         if file.extension().is_some_and(|end| end == "wasm") {
-            // wasm-opt warns about a kind of names that it doesn't know.
-            copy_without_sections(&file, &file, |name| name == "name")?;
-            let passes = SLOW_PASSES.iter().chain(&["--merge-similar-functions", "--reorder-functions"]);
-            if let Err(why) = shell::run(wasm_opt(project).args(passes).arg(&file).arg("--output").arg(&file)) {
+            let passes = SLOW_PASSES.iter().chain(&["--merge-similar-functions", "--reorder-functions-by-name"]);
+            let mut shrink = wasm_opt(project);
+            // It warns about a kind of names that it doesn't know.
+            shrink.stderr(std::process::Stdio::null());
+            if let Err(why) = shell::run(shrink.args(passes).arg(&file).arg("--output").arg(&file)) {
                 warn_of_size(&file.display().to_string(), &why);
             }
             copy_without_sections(&file, &file, |_| true)?;

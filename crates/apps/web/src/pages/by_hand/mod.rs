@@ -24,7 +24,10 @@ use self::{
     state::{OpenRun, use_open_run},
     story::{Transport, heading},
 };
-use super::{lesson::lesson_loading, panels::run_failed};
+use super::{
+    lesson::lesson_loading,
+    panels::{run_failed, runs_dialog},
+};
 use crate::{
     board::Board,
     files::{LessonFiles, use_lesson_files, use_names},
@@ -35,7 +38,7 @@ use crate::{
         use_task, use_title, use_translation,
     },
     t,
-    tools::runs::{RunsDialog, fetch_prepared},
+    tools::runs::fetch_prepared,
     widgets::Styled,
 };
 
@@ -149,7 +152,7 @@ fn ByHand(ByHandProps { files, game, first, kept }: &ByHandProps) -> Html {
     let show = Callback::from(move |overlay| setter.set(overlay));
     let (on_close, setter) = (show.reform(|()| None), filmed.setter());
     let dialog = overlay.map(|overlay| match overlay {
-        Overlay::Runs => html! { <RunsDialog {on_close} /> },
+        Overlay::Runs => runs_dialog(on_close),
         Overlay::Share => {
             html! { <ShareRun open={open.clone()} on_frame={move |screen| setter.set(screen)} {on_close} /> }
         }

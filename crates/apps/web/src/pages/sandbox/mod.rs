@@ -147,7 +147,7 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
 }
 
 fn setup_form(scenario: Arc<Scenario>, on_open: Callback<Scenario>, on_variant: Callback<Variant>) -> Html {
-    let code = on_demand!(sandbox, scenario: Arc<Scenario>, on_open: Callback<Scenario>, on_variant: Callback<Variant> => html! {
+    let code = on_demand!(forms, scenario: Arc<Scenario>, on_open: Callback<Scenario>, on_variant: Callback<Variant> => html! {
         <SetupPanel scenario={(*scenario).clone()} {on_open} {on_variant} />
     });
     part("setup", code, None)

@@ -70,6 +70,10 @@ impl Player<'_> {
             Question::Settled(way) if way.nodes.len() == 1 && own.place == Place::Nowhere => {
                 (t!("screen-move-on", verb = own.words.as_str(), node = name(&way.nodes[0])), false)
             }
+            // A request on a server is about that server, as in “Remove Oslo”.
+            Question::Settled(way) if own.id == "invoke" && start.is_some_and(|node| !node.is_client()) => {
+                (way.words.clone(), false)
+            }
             Question::Settled(_) | Question::Impossible => (own.words.clone(), false),
             _ => (t!("screen-move-aim", verb = own.words.as_str()), true),
         };

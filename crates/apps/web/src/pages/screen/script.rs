@@ -297,7 +297,7 @@ impl<'a> Situation<'a> {
         };
         let prompt = match held {
             Some(flight) => Some(t!("screen-held", from = flight.from, to = flight.to)),
-            None if is_own_move && can_move(self.scene) => Some(t!("screen-after-move")),
+            None if is_own_move && can_move(self.scene) && clock.next_us.is_some() => Some(t!("screen-after-move")),
             None if is_free_play(self.lesson) && clock.next_us.is_none() => Some(t!("screen-stuck")),
             None if can_move(self.scene) => {
                 self.advice_on_letters().or_else(|| (!is_now || event.is_none()).then(|| t!("screen-quiet")))
