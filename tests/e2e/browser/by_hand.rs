@@ -151,7 +151,11 @@ fn a_run_goes_on_with_the_clock_and_its_captions() {
         page.must_be_accessible("a rule's variants");
         page.click("[data-variant=forgets-vote]");
         page.read(".cluster-name", "with a bug");
+        page.until("the kept bug", "Object.values(localStorage).some(run => run.includes(arg))", "forgets-vote");
+        page.reload();
+        page.read(".cluster-name", "with a bug");
         page.node_is("n2", "down");
+        assert_eq!(page.count(".time-slider i"), 2, "the captions are still there");
         page.open_drawer("timeline");
         let room = "one('.drawer').getBoundingClientRect().left - one('.scene').getBoundingClientRect().right";
         assert!(page.value(room, Value::Null).as_f64() >= Some(0.0), "the drawer covers the board");

@@ -415,6 +415,16 @@ fn explore_says_whether_the_search_is_complete() {
 }
 
 #[test]
+fn explore_finds_one_situation_and_later_another() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let out = folder.path().join("found.json");
+    let ask =
+        |goal, code| output_of(&["explore", "raft", "--out", out.to_str().expect("a path"), "--until", goal], code);
+    assert!(ask(r#"{"first": {"leader": {}}, "later": {"no-leader": {}}}"#, 0).contains("deliver"));
+    assert!(ask(r#"{"first": {"leaders": {}}, "later": {"no-leader": {}}}"#, 2).contains("--until needs a condition"));
+}
+
+#[test]
 fn predicates_are_listed_and_the_schema_is_printed() {
     let listed = output_of(&["predicates", "raft"], 0);
     let leader = "{\"leader\": {…}}\n    A running server is the leader. ";

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_kernel::Text;
+use quorum_kernel::{CompactSort, Text};
 use quorum_lesson_core::{BoardRun, PreparedRun};
 use quorum_protocol_list::{board_of, protocols};
 use quorum_scene_core::{ProtocolView, i18n::say};
@@ -83,7 +83,8 @@ pub fn RunsDialog(RunsDialogProps { on_close }: &RunsDialogProps) -> Html {
         let item = |it: &PreparedRun| html! { <li data-prepared={it.id.clone()}>{ link(Route::Board(it.id.clone()), it.in_language(&language).name.into()) }</li> };
         html! { <ul class="prepared">{ for all.iter().filter(|it| it.run.captions.is_empty() != are_classics).map(item) }</ul> }
     };
-    let others = protocols().into_iter().filter(|protocol| board_of(&protocol.id).is_none());
+    let mut others = Vec::from_iter(protocols().into_iter().filter(|protocol| board_of(&protocol.id).is_none()));
+    others[..].compact_sort_by_key(|protocol| say(&protocol.title).to_ascii_lowercase());
     let by_hand = |protocol: ProtocolView| {
         let href = Route::Sandbox(Some(protocol.id)).href() + &Query { by_hand: true, ..Query::default() }.suffix();
         html! { <li><a {href} onclick={on_close.reform(|_| ())}>{ say(&protocol.title) }</a></li> }
@@ -94,7 +95,7 @@ pub fn RunsDialog(RunsDialogProps { on_close }: &RunsDialogProps) -> Html {
             <div class="share runs">
                 <h3>{ t!("runs-new") }</h3>
                 { when_loaded(&prepared, t!("part-loading"), |all| offered(all, false)) }
-                <details><summary>{ t!("runs-other-protocols") }</summary><ul class="prepared">{ for others.map(by_hand) }</ul></details>
+                <details><summary>{ t!("runs-other-protocols") }</summary><ul class="prepared">{ for others.into_iter().map(by_hand) }</ul></details>
                 <h3>{ t!("runs-classics") }</h3>
                 { when_loaded(&prepared, t!("part-loading"), |all| offered(all, true)) }
                 <h3>{ t!("runs-own") }</h3>

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_scene_core::{Command, FlightView};
+use quorum_scene_core::{Command, FlightView, Scenario};
 use yew::{Callback, Html, classes, component, html, use_memo};
 
 use super::{
@@ -28,7 +28,10 @@ use crate::{
 pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
     crate::platform::use_translation();
     let SandboxFrameProps { session, scene, clip, .. } = props;
-    let opened = use_memo(scene.scenario.clone(), |_| Opened { event: scene.clock.event, presses: Rc::default() });
+    let opened = use_memo(Scenario { mutant: None, ..(*scene.scenario).clone() }, |_| Opened {
+        event: scene.clock.event,
+        presses: Rc::default(),
+    });
     let subjects = use_subjects(scene, &scene.protocol);
     let sandbox = Sandbox { props, layout: use_query().layout, opened };
     let next = moves::next_letter(scene, session.state.selected.as_ref()).filter(|_| !session.state.playing);

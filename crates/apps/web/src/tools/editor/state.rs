@@ -101,6 +101,9 @@ pub fn use_editor(draft: Rc<Draft>, predicates: Rc<Vec<Predicate>>, step: usize,
     editor
 }
 
+/// It's boxed, because each of the forms' many closures would otherwise add a copy of the editor's code to the download.
+type Change<'a> = Box<dyn FnOnce(&mut Draft) + 'a>;
+
 impl Editor {
     pub fn state(&self) -> Ref<'_, State> {
         self.state.borrow()
@@ -139,6 +142,10 @@ impl Editor {
 
     /// Like [`Editor::edit`], but changes to the same `field` in a row are undone together.
     pub fn type_into(&self, field: Option<String>, change: impl FnOnce(&mut Draft)) {
+        self.record(field, Box::new(change));
+    }
+
+    fn record(&self, field: Option<String>, change: Change<'_>) {
         let before = self.state().now.clone();
         if self.amend(change) {
             self.update(|state| {
@@ -153,7 +160,7 @@ impl Editor {
     }
 
     /// Adds to the last change. Returns whether anything has changed.
-    fn amend(&self, change: impl FnOnce(&mut Draft)) -> bool {
+    fn amend(&self, change: Change<'_>) -> bool {
         let mut draft = (*self.draft()).clone();
         apply(&mut draft, &self.predicates, change);
         let has_changed = draft != *self.draft();
@@ -185,6 +192,10 @@ impl Editor {
     /// Changes a step, and then lets the worker work out what follows from that.
     pub fn edit_step(&self, step: usize, change: impl FnOnce(&mut Draft)) {
         self.edit(change);
+        self.settle_later(step);
+    }
+
+    fn settle_later(&self, step: usize) {
         let editor = self.clone();
         self.spawn(async move { editor.settle(step, step).await });
     }
@@ -215,7 +226,7 @@ impl Editor {
         for index in (first..self.draft().end_of_run(step)).filter(|it| *it == step || self.draft().kind(*it) == "fix")
         {
             let Some(new) = self.ask_for_step(index, Work::Settle).await? else { break };
-            self.amend(|draft| draft.set(&format!("/steps/{index}"), new));
+            self.amend(Box::new(|draft| draft.set(&format!("/steps/{index}"), new)));
         }
         Ok(())
     }
