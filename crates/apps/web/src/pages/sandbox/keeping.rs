@@ -24,7 +24,8 @@ pub fn use_keeping(
         .scene()
         .filter(|_| is_on)
         .filter(|scene| !session.state.playing || scene.events.iter().any(|event| event.at_cursor && event.is_manual));
-    let moment = scene.map(|it| (say(&it.title), it.digest.clone(), it.clock.branch, it.clock.events));
+    let moment =
+        scene.map(|it| (say(&it.title), it.mutant.clone(), it.digest.clone(), it.clock.branch, it.clock.events));
     let (session, setter) = (session.clone(), is_lost.setter());
     use_effect_with((moment, session.state.captions.clone()), move |(moment, captions)| {
         let (Some((name, ..)), mut captions) = (moment.clone(), captions.clone()) else { return };
