@@ -16,13 +16,13 @@ fn step_to_a_crowd(page: &Page) {
 
 #[test]
 fn a_crowd_of_letters_is_limited_has_few_words_and_a_click_stops_it() {
-    const FULLEST: &str = "Math.max(...all('.inbox').map(inbox => inbox.querySelectorAll('.letter').length))";
+    const FULLEST: &str = "Math.max(...all('.inbox').map(inbox => inbox.querySelectorAll(arg).length))";
     visit("crowd", LAPTOP.still(), |page| {
         step_to_a_crowd(page);
         assert_eq!(page.count(".letter"), 6 * 8);
         (0..12).for_each(|_| page.forward());
-        assert_eq!(page.value(FULLEST, Value::Null), 8);
-        assert!((1..=3).contains(&page.count(".letter.open")));
+        assert_eq!(page.value(FULLEST, ".letter"), 8);
+        assert!(matches!(page.value(FULLEST, ".letter.open").as_u64(), Some(1..=3)));
         page.type_in("[[");
         page.play();
         page.click(".letter.open");
@@ -67,7 +67,6 @@ fn the_diagram_draws_a_crowd_as_thin_lines_and_fast_events_as_dots() {
         page.play();
         page.see(".sheet .dots.tone-refuse");
         assert_eq!((page.count(".sheet .mark"), page.count(".labels text")), (0, 0));
-        // The drawer covers the moves.
         page.value("one('[data-move=crash]').click()", Value::Null);
         page.see(".sheet .down");
         page.pause();

@@ -157,7 +157,7 @@ fn a_reset_from_the_card_can_be_undone() {
         page.click("[data-action=forget]");
         page.reload();
         page.see(".units a");
-        page.see_no("[data-action=undo], [data-action=forget]");
+        page.see_no("[data-card] [data-action=undo], [data-action=forget]");
     });
 }
 

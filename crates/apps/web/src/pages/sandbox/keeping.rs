@@ -1,6 +1,6 @@
 //! Keeps a run with the clock, from the reader's first move or caption on.
 
-use quorum_scene_core::{Recording, Scenario, i18n::say};
+use quorum_scene_core::{Recording, Scenario, Scene, i18n::say};
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
 
@@ -20,10 +20,10 @@ pub fn use_keeping(
     let keeper = use_memo((), |()| RunKeeper::new(kept));
     let latest = use_mut_ref(|| opened.cloned());
     let is_lost = use_state_eq(|| false);
-    let scene = session
-        .scene()
-        .filter(|_| is_on)
-        .filter(|scene| !session.state.playing || scene.events.iter().any(|event| event.at_cursor && event.is_manual));
+    let has_just_moved = |scene: &Scene| {
+        scene.clock.event == scene.clock.events && scene.events.iter().any(|event| event.at_cursor && event.is_manual)
+    };
+    let scene = session.scene().filter(|scene| is_on && (!session.state.playing || has_just_moved(scene)));
     let moment =
         scene.map(|it| (say(&it.title), it.mutant.clone(), it.digest.clone(), it.clock.branch, it.clock.events));
     let (session, setter) = (session.clone(), is_lost.setter());

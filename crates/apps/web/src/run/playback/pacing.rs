@@ -102,6 +102,7 @@ impl Pacing {
             | Command::Forward
             | Command::Back
             | Command::Attempt
+            | Command::Save
             | Command::Seek { .. }
             | Command::SeekTime { .. }
             | Command::Inspect { .. }
