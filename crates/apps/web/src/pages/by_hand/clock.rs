@@ -1,4 +1,4 @@
-//! Goes on with a run from the board in the sandbox with the clock.
+//! Continues a run from the board in the sandbox with the clock.
 
 use quorum_board::{Reply, Request};
 use quorum_kernel::Text;
