@@ -25,9 +25,9 @@ fn rows(page: &Page, css: &str) -> u64 {
 }
 
 #[test]
-fn a_protocol_without_a_game_is_played_on_its_letters() {
+fn letters_are_delivered_and_dropped_where_they_wait() {
     visit("manual-letters", LAPTOP.still(), |page| {
-        page.go("#/sandbox/multi-paxos?by-hand");
+        page.go("#/sandbox/raft?by-hand");
         page.see("[data-action=with-clock]");
         press(page, "[data-move=request]");
         let letter = page.value("one('.envelope:has(.letter.open)').dataset.letter", Value::Null);

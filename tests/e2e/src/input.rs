@@ -49,6 +49,9 @@ impl Page {
     /// Taps the middle of an element.
     #[track_caller]
     pub fn tap(&self, css: &str) {
+        const HAS_LANDED: &str = "one(arg) != null && !document.getAnimations().some(it =>
+            it.animationName === 'fly-in' && it.playState !== 'finished' && it.effect.target.contains(one(arg)))";
+        self.until(&format!("{css} to land"), HAS_LANDED, css);
         self.touch("touchStart", &[self.middle(css)]);
         self.touch("touchEnd", &[]);
     }
