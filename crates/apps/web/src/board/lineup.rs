@@ -1,11 +1,14 @@
 //! The nodes next to a drawing that has no seats of its own, such as a ring or a chart.
 
+use quorum_board::table::Mood;
 use quorum_kernel::NodeId;
 use quorum_scene_core::NodeStatus;
 use yew::{Classes, Html, html};
 
 use super::{
+    art::Expression,
     seat::{Fault, Seat},
+    stakes::is_broken,
     timed::{FloorProps, PlacedMove},
 };
 use crate::t;
@@ -16,6 +19,8 @@ pub type Note = (Classes, String);
 /// Draws these nodes with their moves.
 pub fn lineup(floor: &FloorProps, nodes: &[NodeId], note: &dyn Fn(NodeId) -> Note) -> Html {
     let shown = nodes.iter().filter_map(|id| floor.scene.nodes.iter().find(|node| node.id == *id));
+    let (mood, expression) =
+        if is_broken(&floor.scene) { (Mood::Hurt, Expression::Shocked) } else { (Mood::Calm, Expression::Calm) };
     let seats = shown.map(|node| {
         let (id, (class, words)) = (node.id, note(node.id));
         let (fault, words) = match node.status {
@@ -24,8 +29,17 @@ pub fn lineup(floor: &FloorProps, nodes: &[NodeId], note: &dyn Fn(NodeId) -> Not
             NodeStatus::Up => (None, words),
         };
         let verbs = PlacedMove::on(&floor.moves, Some(id)).into_iter().collect();
-        Seat { fault, class, line: html! { <span>{ words }</span> }, verbs, body: floor.tap_on(id), ..Seat::new(id) }
-            .draw()
+        Seat {
+            mood,
+            expression,
+            fault,
+            class,
+            line: html! { <span>{ words }</span> },
+            verbs,
+            body: floor.tap_on(id),
+            ..Seat::new(id)
+        }
+        .draw()
     });
     html! { if !nodes.is_empty() { <div class="lineup">{ for seats }</div> } }
 }

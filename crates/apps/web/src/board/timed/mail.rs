@@ -128,8 +128,9 @@ impl<'a> Mail<'a> {
 
     /// Makes a move on a letter whose words can be read, if the reader plays by hand.
     fn move_by_hand(&self, verb: &str, Letter { flight, is_open, .. }: &Letter<'_>) -> Option<Callback<()>> {
-        let label = self.props.scene.on_message(verb, flight).pop().filter(|_| *is_open)?.label;
-        Some(self.props.by_hand.as_ref()?.reform(move |()| label.clone()))
+        let act = self.props.by_hand.as_ref().filter(|_| *is_open)?;
+        let label = self.props.scene.on_message(verb, flight).pop()?.label;
+        Some(act.reform(move |()| label.clone()))
     }
 
     fn drop_button(&self, letter: &Letter<'_>) -> Html {
