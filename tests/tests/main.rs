@@ -14,6 +14,7 @@ mod driver;
 mod engine;
 mod explanations;
 mod glossary;
+mod handovers;
 mod history;
 mod hostile;
 mod lessons;

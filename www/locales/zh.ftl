@@ -152,6 +152,7 @@ sandbox-holds = 所有保证都成立
 sandbox-broken = 你攻破了“{ $property }”
 sandbox-write = 写入 { $key } = { $value }
 sandbox-send = 发送“{ $request }”
+sandbox-hand-over = 直接交给它一个请求…
 sandbox-split = 分区 { $few } | { $many }
 sandbox-heal = 修复网络
 sandbox-step = 单步
@@ -2411,6 +2412,18 @@ level-make-par = 最少 { $count } 步就能获胜，这就是本关的标准步
 level-make-impossible = 无法获胜：检查器已经看遍了所有局面（{ $count } 个）。你可以允许更多操作或放宽一条规则，也可以把它当作无解的关卡分享出去。
 level-make-already = 目标在这里已经达成了。请退回到更早的一步，或者换一个目标。
 level-make-unknown = 搜索在看过 { $max } 个局面后停止了，没有得出答案。请移除一种操作、降低次数上限，或者从更靠后的一步开始。
+level-make-no-move = 只要等着，目标就会自己达成。请从更早的一步开始，或者换一个目标。
+level-make-no-win = 无法获胜：检查器已经在时间每次停下时试过这些操作。你可以允许更多操作，或者在“规则”里选一个有缺陷的变体。
+level-make-too-large = { $count ->
+        [0] 搜索停止了，没有得出答案。
+       *[other] { $count } 步以内无法获胜，之后搜索就停止了。
+    }请移除一种操作、从更靠后的一步开始，或者自己先赢一次再退回起点。
+level-make-unproved = 搜索没能试遍所有走法，也许还有更短的。
+level-make-pause = 请在关卡开始的地方暂停。
+level-start-here = 棋盘上的局面
+level-situation = 描述一种情形…
+level-way = 查看一种获胜的走法
+level-tab = 关卡
 level-add-solution = 把获胜的走法加入运行
 level-goal-words = 学习者看到的目标
 level-story = 故事（可选）

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::file;
 
-fn ask(lesson: &Value, step: usize, work: Work) -> Result<Answer, Text> {
+pub(super) fn ask(lesson: &Value, step: usize, work: Work) -> Result<Answer, Text> {
     thread_local!(static SCHEMA: Value = file("lesson.schema.json").parse().expect("JSON"));
     let protocol = All::IDS.iter().position(|id| lesson["scenario"]["protocol"] == *id).expect("a protocol");
     let predicates = SCHEMA.with(|schema| Predicate::all(schema, protocol));
@@ -31,7 +31,7 @@ fn choices(lesson: &Value, step: usize) -> Choices {
     *choices
 }
 
-fn lesson_of(scenario: &Value, steps: &[&Value]) -> Value {
+pub(super) fn lesson_of(scenario: &Value, steps: &[&Value]) -> Value {
     let mut lesson = json!({ "format": 1, "id": "draft", "minutes": 5, "scenario": scenario, "steps": steps });
     for (index, step) in lesson["steps"].as_array_mut().expect("a list").iter_mut().enumerate() {
         step.as_object_mut().expect("a step").values_mut().for_each(|it| it["id"] = format!("step-{index}").into());
@@ -52,7 +52,7 @@ fn played(scenario: &Value, actions: &[(u64, &str)], end_us: u64) -> Work {
     Work::FromRun(recording)
 }
 
-fn shop() -> Value {
+pub(super) fn shop() -> Value {
     let network = json!({ "default": { "latency-us": 40_000, "jitter-us": 0 } });
     json!({ "protocol": "rpc", "servers": 1, "clients": 1, "seed": "1", "mutant": "forgets-calls", "network": network })
 }
@@ -63,7 +63,7 @@ fn pay_twice() -> Value {
     step(&lesson_of(&shop(), &[]), 0, played(&shop(), &actions, 900_000))
 }
 
-fn assert_passes(lesson: &Value) {
+pub(super) fn assert_passes(lesson: &Value) {
     assert_eq!(Vec::from_iter(quorum_dispatch::check_json(&lesson.to_string()).iter().map(say)), [""; 0], "{lesson}");
 }
 

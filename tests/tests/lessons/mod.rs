@@ -28,6 +28,7 @@ mod inventing;
 mod learner;
 mod letters;
 mod locks_compared;
+mod new_levels;
 mod pictures;
 mod predictions;
 mod problems;

@@ -1,6 +1,7 @@
 //! Writes steps for the lesson editor. It tries ways to write a step, and returns the first one that passes the check.
 
 mod goals;
+mod level;
 mod puzzle;
 mod searches;
 mod steps;
@@ -11,8 +12,11 @@ use quorum_sim::Micros;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-pub use self::goals::{Argument, Goal, Predicate};
 use self::tape::Tape;
+pub use self::{
+    goals::{Argument, Goal, Predicate},
+    level::{Appraisal, Proposal},
+};
 use crate::{
     any_protocol::AnyProtocol,
     bound::BoundStep,
@@ -51,6 +55,8 @@ pub enum Work {
     },
     /// Works out what follows from a change: a puzzle's solution and `par`, or which fixes hold.
     Settle,
+    /// Makes a new puzzle from a position, if the solver can win it. The lesson has the scenario of its run.
+    Appraise(Proposal),
 }
 
 /// The result of some [`Work`].
@@ -60,6 +66,8 @@ pub enum Answer {
     Choices(Box<Choices>),
     /// A step for `steps`.
     Step(Value),
+    /// The answer to [`Work::Appraise`].
+    Appraisal(Appraisal),
 }
 
 /// What the author of a step can choose from.
@@ -87,8 +95,10 @@ pub struct Choices {
 /// If the lesson can't be read, or if its run doesn't allow what was asked for.
 pub fn answer(protocol: &AnyProtocol, begin_search: BeginSearch, request: &Request) -> Result<Answer, Text> {
     let author = Author { protocol, begin_search, request };
-    if let Work::FromRun(json) = &request.work {
-        return author.step_from_run(json).map(Answer::Step);
+    match &request.work {
+        Work::FromRun(json) => return author.step_from_run(json).map(Answer::Step),
+        Work::Appraise(proposal) => return author.appraise(proposal).map(Answer::Appraisal),
+        _ => {}
     }
     let lesson = Lesson::parse_outline(&request.lesson.to_string()).map_err(problem)?;
     let (own, source) = (lesson.steps.get(request.step).ok_or_else(no_run)?, &request.lesson["steps"][request.step]);

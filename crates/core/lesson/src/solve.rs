@@ -1,6 +1,6 @@
 //! The solver, which tells an author how a puzzle can be won, and whether that takes any thought.
 
-mod blind;
+pub(crate) mod blind;
 pub(crate) mod board;
 mod screen;
 pub(crate) mod ways;

@@ -2,6 +2,7 @@
 
 mod actions;
 mod cards;
+mod handovers;
 mod lesson;
 mod load;
 mod plot;
@@ -56,6 +57,9 @@ pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
     // The learner didn't see the last delivery that set up a step.
     if open_run.player.as_ref().is_some_and(|player| player.is_at_start(history)) {
         flights.retain(|flight| flight.fate != crate::Fate::Delivered);
+    }
+    if open_run.shows_cards && open_run.player.is_none() {
+        handovers::hide_detours(history, &mut flights);
     }
     let mut nodes = stage::nodes(history);
     let mut caption = events::caption(history, happened.clone(), &tallies, before, stores(run.world(), before));

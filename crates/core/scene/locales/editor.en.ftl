@@ -257,6 +257,19 @@ level-make-par = It can be won in { $count ->
 level-make-impossible = It can’t be won: the checker has seen every position ({ $count }). Allow more moves or weaken a rule, or share it as a level that’s impossible.
 level-make-already = The goal is already true here. Go back to an earlier move, or choose another goal.
 level-make-unknown = The search has stopped after { $max } positions, without an answer. Remove a move, lower a limit, or start at a later move.
+level-make-no-move = The goal comes true by itself if you just wait. Start earlier, or choose another goal.
+level-make-no-win = It can’t be won: the checker has tried these moves at every moment at which time waits. Allow more moves, or choose a buggy variant under “Rules”.
+level-make-too-large = { $count ->
+        [0] The search has stopped without an answer.
+        [one] No single move wins, and then the search has stopped.
+       *[other] Up to { $count } moves don’t win, and then the search has stopped.
+    } Remove a move, start later, or win once yourself and go back to the start.
+level-make-unproved = The search couldn’t try everything, so there may be a shorter win.
+level-make-pause = Pause where the level should start.
+level-start-here = At the position on the board
+level-situation = Describe a situation…
+level-way = Show a winning way
+level-tab = Level
 level-add-solution = Add the winning moves to the run
 level-goal-words = The goal, as learners read it
 level-story = Story (optional)

@@ -56,6 +56,7 @@ sandbox-holds = Every guarantee holds
 sandbox-broken = You broke “{ $property }”
 sandbox-write = Write { $key } = { $value }
 sandbox-send = Send “{ $request }”
+sandbox-hand-over = Hand it a request…
 sandbox-split = Split { $few } | { $many }
 sandbox-heal = Heal the network
 sandbox-step = Step

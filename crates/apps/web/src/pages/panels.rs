@@ -39,8 +39,8 @@ pub fn dialog(
         Dialog::Check => Detail::Check { bundle: lesson?.bundle, on_close }.draw(),
         Dialog::Capture => Detail::Capture { session, on_close }.draw(),
         Dialog::Runs => runs_dialog(on_close),
-        // The lesson's page draws these.
-        Dialog::HandIn | Dialog::Challenge => return None,
+        // The lesson's page and the sandbox draw these.
+        Dialog::HandIn | Dialog::Challenge | Dialog::Level => return None,
     })
 }
 

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::{
     Author, Goal, fields,
-    tape::{Action, Tape},
+    tape::{Action, Tape, kind},
 };
 use crate::{
     format::BudgetItem,
@@ -68,21 +68,12 @@ impl Author<'_> {
     }
 
     fn timed_puzzle(&self, tape: &Tape, goal: &Goal, actions: &[Action], old: &Value) -> Option<Value> {
-        let times = Vec::from_iter(actions.iter().map(|action| action.at).chain([tape.end().1]));
-        let pauses = Vec::from_iter(times.windows(2).map(|pair| pair[1] - pair[0]));
         let own = json!({ "controls": old["controls"], "budget": old["budget"], "puzzle": old["puzzle"] });
         let mut all_rules = Vec::from_iter(old["puzzle"].is_object().then_some(own));
-        let patiences =
-            PATIENCES_MS.into_iter().chain(pauses.iter().map(|us| us / 1_000).filter(|ms| *ms >= 5).take(3));
-        let mut holds = vec![held(tape, actions, false), held(tape, actions, true)];
-        holds.dedup();
-        for (hold, patience) in holds.iter().flat_map(|hold| patiences.clone().map(move |ms| (hold, ms))) {
+        for pace in paces(tape, actions) {
             // Time runs on for as long as a move is left, so a spare one also gives the harm time to happen.
             let mut rules = allowed(actions, 1);
-            rules["puzzle"] = json!({ "hold": hold, "patience-ms": patience, "buttons": buttons(actions) });
-            if let Some(ms) = actions.iter().find_map(|action| delay_ms(&action.label)) {
-                rules["puzzle"]["delay-ms"] = ms.into();
-            }
+            rules["puzzle"] = pace;
             all_rules.push(rules);
         }
         let first = actions.first()?;
@@ -90,20 +81,25 @@ impl Author<'_> {
         starts.push(tape.start);
         starts.dedup();
         let attempt = |(rules, start): (&Value, &Moment)| {
-            let name = |action: &Action| {
-                let mut buttons = rules["puzzle"]["buttons"].as_array().into_iter().flatten();
-                let button = buttons.find(|button| button["acts"] == json!([action.label.as_str()]));
-                button.and_then(|button| button["id"].as_str()).unwrap_or(action.label.as_str()).to_owned()
-            };
-            let names = Vec::from_iter(actions.iter().map(name));
-            let step = self.with_solution(self.task(tape, *start, goal, rules), &names, *pauses.iter().max()?)?;
-            self.settle_puzzle(step).ok()
+            self.settle_puzzle(self.with_actions(self.task(tape, *start, goal, rules), tape, actions)?).ok()
         };
         all_rules.iter().flat_map(|rules| starts.iter().map(move |start| (rules, start))).find_map(attempt)
     }
 
+    /// Gives a puzzle a solution with the run's actions, if they win at moments at which time waits.
+    pub(super) fn with_actions(&self, mut step: Value, tape: &Tape, actions: &[Action]) -> Option<Value> {
+        let buttons = &fields(&mut step)["puzzle"]["buttons"];
+        let name = |action: &Action| {
+            let mut buttons = buttons.as_array().into_iter().flatten();
+            let button = buttons.find(|button| button["acts"] == json!([action.label.as_str()]));
+            button.and_then(|button| button["id"].as_str()).unwrap_or(action.label.as_str()).to_owned()
+        };
+        let names = Vec::from_iter(actions.iter().map(name));
+        self.with_solution(step, &names, pauses(tape, actions).into_iter().max()?)
+    }
+
     /// A `break` or `reach` step without a solution.
-    fn task(&self, tape: &Tape, start: Moment, goal: &Goal, rules: &Value) -> Value {
+    pub(super) fn task(&self, tape: &Tape, start: Moment, goal: &Goal, rules: &Value) -> Value {
         let mut step = tape.frame(&self.request.lesson, start);
         for (name, value) in rules.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null()) {
             step[name] = value.clone();
@@ -117,13 +113,13 @@ impl Author<'_> {
         json!({ kind: step })
     }
 
-    fn board(&self, step: &Value) -> Option<Board> {
+    pub(super) fn board(&self, step: &Value) -> Option<Board> {
         let dials = self.lesson_of(&[step]).ok()?.steps.pop()?.frame.dials;
         Board::new(self.protocol, self.bind(&[step]).ok()?, &dials)
     }
 
     /// Gives a puzzle a solution with these moves in this order, if there is one that passes the check.
-    fn with_solution(&self, mut step: Value, names: &[String], longest_pause: Micros) -> Option<Value> {
+    pub(super) fn with_solution(&self, mut step: Value, names: &[String], longest_pause: Micros) -> Option<Value> {
         let mut board = self.board(&step)?;
         let start = (board.history().index(), board.at());
         board.wait_at_least(longest_pause);
@@ -183,6 +179,28 @@ fn wins_with(board: &mut Board, names: &[String], events_max: u64) -> Option<boo
     None
 }
 
+/// The time after each action.
+fn pauses(tape: &Tape, actions: &[Action]) -> Vec<Micros> {
+    let times = Vec::from_iter(actions.iter().map(|action| action.at).chain([tape.end().1]));
+    times.windows(2).map(|pair| pair[1] - pair[0]).collect()
+}
+
+/// The values of `puzzle` that are worth trying for these actions.
+pub(super) fn paces(tape: &Tape, actions: &[Action]) -> Vec<Value> {
+    let own_ms = pauses(tape, actions).into_iter().map(|us| us / 1_000).filter(|ms| *ms >= 5).take(3);
+    let (patiences, mut all) = (PATIENCES_MS.into_iter().chain(own_ms), Vec::new());
+    let mut holds = vec![held(tape, actions, false), held(tape, actions, true)];
+    holds.dedup();
+    for (hold, patience) in holds.iter().flat_map(|hold| patiences.clone().map(move |ms| (hold, ms))) {
+        let mut pace = json!({ "hold": hold, "patience-ms": patience, "buttons": buttons(actions) });
+        if let Some(ms) = actions.iter().find_map(|action| delay_ms(&action.label)) {
+            pace["delay-ms"] = ms.into();
+        }
+        all.push(pace);
+    }
+    all
+}
+
 /// The `controls` and the `budget` for these actions, with `spare` more of each fault.
 fn allowed(actions: &[Action], spare: u64) -> Value {
     let (mut controls, mut budget) = (Vec::new(), json!({}));
@@ -201,7 +219,7 @@ fn allowed(actions: &[Action], spare: u64) -> Value {
 }
 
 /// Buttons for the kinds of actions that the stage doesn't offer, or only on a card.
-fn buttons(actions: &[Action]) -> Vec<Value> {
+pub(super) fn buttons(actions: &[Action]) -> Vec<Value> {
     let is_hidden = |label: &Label| match label.verb() {
         "clock" => !label.as_str().ends_with(&format!(" -{CLOCK_BACK_MS}ms")),
         verb => ["invoke", "disconnect"].contains(&verb) || label.interrupted_step().is_some(),
@@ -220,7 +238,6 @@ fn buttons(actions: &[Action]) -> Vec<Value> {
 
 /// The kinds of messages that wait: those that the actions are about, and maybe those that arrive right after the others.
 fn held(tape: &Tape, actions: &[Action], with_next: bool) -> Vec<String> {
-    let kind = |label: &Label| Some(label.message()?.split([' ', '#']).nth(1)?.to_owned());
     let next = |action: &Action| tape.events().skip(action.index as usize).find_map(|(event, _)| kind(&event.label));
     let of = |action: &Action| kind(&action.label).or_else(|| with_next.then(|| next(action))?);
     let mut kinds = Vec::from_iter(actions.iter().filter_map(of));

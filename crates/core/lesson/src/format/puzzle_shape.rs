@@ -11,6 +11,8 @@ use super::{
 const STAKES_MAX: usize = 3;
 /// The maximum number of buttons in a puzzle.
 const BUTTONS_MAX: usize = 6;
+/// The maximum number of patterns in `hold`. It has room for every kind of message in a protocol.
+const HOLDS_MAX: usize = 64;
 /// The maximum number of earlier editions.
 const EDITIONS_MAX: usize = 20;
 
@@ -57,7 +59,7 @@ impl Step {
 impl Puzzle {
     fn check_shape(&self, place: &str) -> CheckResult {
         let at = |name: &str| format!("{place}.{name}");
-        check_count(&at("hold"), 0, ASIDES_MAX, self.hold.len())?;
+        check_count(&at("hold"), 0, HOLDS_MAX, self.hold.len())?;
         check_count(&at("waits"), 0, ASIDES_MAX, self.waits.len())?;
         for (index, when) in self.waits.iter().enumerate() {
             check_predicate(&at(&format!("waits[{index}]")), when)?;

@@ -17,6 +17,8 @@ pub struct CardsView {
     pub hides: Vec<String>,
     /// The kinds of messages that aren't routine in the open step.
     pub letters: Vec<String>,
+    /// Outside of lessons: the requests that can be handed to the inspected server. Each has the labels of its actions.
+    pub handovers: Vec<Vec<String>>,
 }
 
 /// What a node holds.

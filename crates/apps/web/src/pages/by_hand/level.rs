@@ -8,21 +8,20 @@ use quorum_board::{
 };
 use quorum_kernel::Text;
 use quorum_lesson_core::{BoardRun, prose::plain};
-use quorum_scene_core::i18n::say;
 use web_sys::HtmlSelectElement;
-use yew::{Event, Html, Properties, TargetCast, component, html, use_state_eq};
+use yew::{Event, Html, Properties, TargetCast, component, html};
 
 use super::{state::OpenRun, verbs::budgets};
 use crate::{
-    files::{LessonFiles, LessonOrigin},
     game::BoardProgram,
-    platform::{query::Query, route::Route, site, use_task, use_translation},
+    platform::{use_task, use_translation},
     t,
-    tools::editor::{NewLevel, TextField},
-    widgets::{link_field, when_loaded},
+    tools::{
+        editor::NewLevel,
+        levels::{Sharing, verdict},
+    },
+    widgets::when_loaded,
 };
-
-const TEXT_MAX: u32 = BoardRun::TEXT_MAX as u32;
 
 #[derive(Properties, PartialEq)]
 pub struct LevelMakerProps {
@@ -51,7 +50,7 @@ pub fn LevelMaker(LevelMakerProps { open, screen }: &LevelMakerProps) -> Html {
         <div class="level-maker">
             <p>{ t!("level-make-about") }</p>
             { goal_list(open, 0) }
-            <>if !level.goal.is_empty() { { goal_list(open, 1) }<h3>{ t!("level-verbs") }</h3>{ budgets(open, screen.as_deref()) } }</>
+            <>if !level.goal.is_empty() { { goal_list(open, 1) }{ budgets(open, screen.as_deref()) } }</>
             <div class="result" aria-live="polite">{ when_loaded(&appraisal, t!("level-searching"), result) }</div>
         </div>
     }
@@ -119,7 +118,6 @@ fn goal_list(open: &OpenRun, nth: usize) -> Html {
 }
 
 fn result(open: &OpenRun, level: &Level, Appraisal { start, solution, random_wins }: &Appraisal) -> Html {
-    let verdict = |id: &'static str, words: String| html! { <p class="advice" data-verdict={id}>{ words }</p> };
     let (verdict, par) = match solution {
         Solution::Unknown => return verdict("unknown", t!("level-make-unknown", max = STATES_MAX)),
         Solution::Moves(way) if way.is_empty() => return verdict("already", t!("level-make-already")),
@@ -140,58 +138,13 @@ fn result(open: &OpenRun, level: &Level, Appraisal { start, solution, random_win
             )
         }
     };
-    let question = &open.run.question;
     let new = NewLevel::new(&open.files.bundle, &open.run, Level { start: start.clone(), par, ..level.clone() });
     html! {
         <>
             { verdict }
-            if let Some(new) = new.filter(|_| !question.verbs.is_empty()) {
-                <Sharing new={Rc::new(new)}>
-                    <TextField name="goal-words" label={t!("level-goal-words")} text={question.goal.clone()} line={Some(TEXT_MAX)} on_input={open.on(|run, text| run.question.goal = text)} />
-                    <TextField name="story" label={t!("level-story")} text={question.story.clone()} line={Some(TEXT_MAX)} on_input={open.on(|run, text| run.question.story = text)} />
-                </Sharing>
+            if let Some(new) = new.filter(|_| !open.run.question.verbs.is_empty()) {
+                <Sharing new={Rc::new(new)} on_goal={open.on(|run, text| run.question.goal = text)} on_story={open.on(|run, text| run.question.story = text)} />
             }
         </>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct SharingProps {
-    new: Rc<NewLevel>,
-    /// The fields for the level's text.
-    children: Html,
-}
-
-#[component]
-fn Sharing(SharingProps { new, children }: &SharingProps) -> Html {
-    let (language, problem, alone) = (use_translation().languages.spoken.code, use_state_eq(|| None), new.alone());
-    let link = use_task(new.clone(), async move {
-        Ok(LessonFiles::unhosted(Rc::new(alone), LessonOrigin::File)?.public_route().await?.href())
-    });
-    let add = |words: String, draft: Option<String>| {
-        let (new, problem, action) =
-            (new.clone(), problem.setter(), if draft.is_some() { "add-to-draft" } else { "new-lesson" });
-        let onclick = move |_| match new.store(draft.as_deref()) {
-            Ok((id, step)) => {
-                site::navigate(&(Route::Lesson(id).href() + &Query { step: Some(step), ..Query::default() }.suffix()))
-            }
-            Err(why) => problem.set(Some(why)),
-        };
-        html! { <button class="btn" data-action={action} {onclick}>{ words }</button> }
-    };
-    let show_link = |link: &String| {
-        html! { <>{ link_field("level-link", t!("level-link"), link.clone()) }<a class="preview" href={link.clone()} target="_blank">{ t!("level-try") }</a></> }
-    };
-    html! {
-        <div class="share">
-            { when_loaded(&link, t!("share-saving"), show_link) }
-            { children.clone() }
-            <p>{ t!("level-assign") }</p>
-            <p class="line">
-                { add(t!("editor-capture-new"), None) }
-                { for new.fitting_drafts(&language).into_iter().map(|(title, id)| add(t!("editor-capture-add", title = title), Some(id))) }
-            </p>
-            if let Some(why) = &*problem { <p class="lost-ink" role="alert">{ say(why) }</p> }
-        </div>
     }
 }

@@ -3,14 +3,13 @@
 use quorum_board::{Screen, frame::Verb};
 use quorum_kernel::{NodeId, Text};
 use quorum_scene_core::i18n::{name, say};
-use web_sys::HtmlSelectElement;
-use yew::{Event, Html, TargetCast, html};
+use yew::{Event, Html, html};
 
 use super::state::OpenRun;
-use crate::t;
-
-/// The most that a budget can be set to.
-const BUDGET_MAX: u8 = 9;
+use crate::{
+    t,
+    tools::levels::{Budgets, Limits},
+};
 
 /// The verbs to choose from: the general ones, the game's verbs for people, and those that are `chosen` already.
 fn offered<'a>(open: &'a OpenRun, chosen: impl Iterator<Item = &'a String>) -> Vec<&'a str> {
@@ -61,42 +60,14 @@ pub fn switches(open: &OpenRun, screen: Option<&Screen>) -> Html {
     html! { <><p>{ t!("runs-verbs-about") }</p><div class="verb-list">{ for offered(open, open.run.verbs.iter()).into_iter().map(switch) }</div></> }
 }
 
-/// A budget for each verb of the level, and a list that adds another one.
+/// The level's verbs with their budgets.
 pub fn budgets(open: &OpenRun, screen: Option<&Screen>) -> Html {
-    let verbs = &open.run.question.verbs;
-    let index = |event: Event| event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize;
-    let row = |(verb, budget): (&String, &Option<u8>)| {
-        let own = verb.clone();
-        let onchange = open.on(move |run, event| match index(event) as u8 {
-            0 => drop(run.question.verbs.remove(&own)),
-            count => drop(run.question.verbs.insert(own.clone(), Some(count).filter(|it| *it <= BUDGET_MAX))),
-        });
-        html! {
-            <label key={format!("{verb} {budget:?}")} class="budget-row">{ words(verb, screen) }
-                <select data-budget={verb.clone()} {onchange}>
-                    <option>{ t!("level-verb-off") }</option>
-                    { for (1..=BUDGET_MAX).map(|count| html! { <option selected={*budget == Some(count)}>{ count }</option> }) }
-                    <option selected={budget.is_none_or(|count| count > BUDGET_MAX)}>{ t!("level-verb-any") }</option>
-                </select>
-            </label>
-        }
+    let budgets = Budgets {
+        verbs: &open.run.question.verbs,
+        offered: &offered(open, open.run.verbs.iter()),
+        words: &|verb| words(verb, screen),
+        limits: |_| Limits::Either,
+        on_change: open.on(|run, verbs| run.question.verbs = verbs),
     };
-    let others = offered(open, open.run.verbs.iter()).into_iter().filter(|verb| !verbs.contains_key(*verb));
-    let others = Vec::from_iter(others.map(str::to_owned));
-    let options = Vec::from_iter(
-        others.iter().map(|verb| html! { <option value={verb.clone()}>{ words(verb, screen) }</option> }),
-    );
-    let add = open.on(move |run, event| {
-        run.question
-            .verbs
-            .extend(index(event).checked_sub(1).and_then(|at| others.get(at)).map(|verb| (verb.clone(), Some(1))));
-    });
-    html! {
-        <>
-            <div class="budgets">{ for verbs.iter().map(row) }</div>
-            <>{ for [html! {
-                <select key={verbs.len()} name="add-verb" aria-label={t!("level-add-verb")} onchange={add}><option selected=true>{ t!("level-add-verb") }</option>{ for options }</select>
-            }] }</>
-        </>
-    }
+    budgets.draw()
 }

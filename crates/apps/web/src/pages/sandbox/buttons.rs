@@ -19,8 +19,6 @@ impl Sandbox<'_> {
     /// The button of each move, with its place. An embed has none.
     pub fn moves(&self, in_hand: Option<&FlightView>) -> Vec<(Place, Html)> {
         let SandboxFrameProps { scene, clip, .. } = self.props;
-        let writes =
-            self.opened.presses.borrow().iter().filter(|it| it.sent_request && it.event < scene.clock.event).count();
         let button = |QuickMove { id, place, icon, words, labels }| {
             let verb = labels.first().and_then(|label: &String| label.split(' ').next()).unwrap_or(id).to_owned();
             let press = (!labels.is_empty()).then(|| self.act(id == "request").reform(move |()| labels.clone()));
@@ -32,7 +30,7 @@ impl Sandbox<'_> {
             };
             (place, button)
         };
-        let all = moves::list(scene, writes as u32).into_iter().chain(in_hand.map(moves::drop_letter));
+        let all = moves::list(scene, self.writes()).into_iter().chain(in_hand.map(moves::drop_letter));
         all.filter(|_| clip.is_none()).map(button).collect()
     }
 

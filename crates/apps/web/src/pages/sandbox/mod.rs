@@ -4,6 +4,7 @@ mod bar;
 mod buttons;
 mod frame;
 mod keeping;
+mod level;
 mod moves;
 mod narrator;
 mod selected;
@@ -12,10 +13,19 @@ mod warm_up;
 
 use std::{rc::Rc, sync::Arc};
 
-use quorum_scene_core::{Command, Recording, Scenario, i18n::say};
-use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
+use quorum_scene_core::{Command, Recording, Scenario, Scene, i18n::say};
+use yew::{
+    Callback, ContextProvider, Html, Properties, UseStateHandle, component, html, use_effect_with, use_memo,
+    use_state_eq,
+};
 
-use self::{bar::SandboxBar, frame::SandboxFrame, keeping::use_keeping, warm_up::use_warm_up};
+use self::{
+    bar::SandboxBar,
+    frame::SandboxFrame,
+    keeping::use_keeping,
+    level::{LevelForm, LevelMaker},
+    warm_up::use_warm_up,
+};
 use super::{
     panels::{dialog, fallback_link},
     review::{draw_code, use_review},
@@ -29,9 +39,9 @@ use crate::{
         use_stable, use_title,
     },
     run::{
-        Captions,
+        Captions, Session,
         playback::Clip,
-        state::{AppAction, Tab},
+        state::{AppAction, Dialog, Tab},
         use_inspected_node, use_keys, use_session,
     },
     t,
@@ -101,10 +111,13 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
     let (opening, chosen, dispatch) = (session.clone(), variant.setter(), session.state.dispatcher());
     let on_open = use_stable(Callback::from(move |scenario: Scenario| opening.run_cluster(scenario)));
     let on_variant = use_stable(Callback::from(move |variant| chosen.set(Some(variant))));
-    let pausing = session.clone();
-    let on_dialog = Callback::from(move |dialog| {
+    let (pausing, level_form) = (session.clone(), use_state_eq(LevelForm::default));
+    let on_dialog = Callback::from(move |dialog: Dialog| {
         pausing.play(false);
-        pausing.state.dispatch(AppAction::Open(Some(dialog)));
+        pausing.state.dispatch(AppAction::Open(Some(dialog).filter(|it| *it != Dialog::Level)));
+        if dialog == Dialog::Level {
+            pausing.state.dispatch(AppAction::Tab(Tab::Level));
+        }
     });
     let (state, scene) = (&session.state, session.scene().filter(|_| is_ready));
     let tab = scene.as_ref().filter(|_| state.shows_details()).map(|scene| open_tab(scene, false, state.tab));
@@ -123,6 +136,8 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
         Some(code) => draw_code(code),
         None => setup_form(scene.scenario.clone(), on_open, on_variant),
     });
+    // A learner's own servers have no goals.
+    let level = scene.clone().filter(|_| code.is_none()).map(|scene| level_maker(session.clone(), scene, level_form));
     let on = |action: AppAction| {
         let dispatch = dispatch.clone();
         Callback::from(move |()| dispatch.dispatch(action.clone()))
@@ -134,7 +149,7 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
                 { bar_between_scenes(&session, html! { <SandboxBar session={session.clone()} {is_lost} on_dialog={on_dialog.clone()} on_layout={on_layout.clone()} /> }) }
                 <main class="below-bar">
                     <>{ content }</>
-                    if let Some((scene, tab)) = scene.clone().zip(tab) { <Drawer session={session.clone()} {scene} {tab} {setup} /> }
+                    if let Some((scene, tab)) = scene.clone().zip(tab) { <Drawer session={session.clone()} {scene} {tab} {setup} {level} /> }
                 </main>
                 { toast(state.problem.as_ref().filter(|_| scene.is_some()), &on(AppAction::Dismiss)) }
                 if state.replaced && state.problem.is_none() {
@@ -151,4 +166,11 @@ fn setup_form(scenario: Arc<Scenario>, on_open: Callback<Scenario>, on_variant: 
         <SetupPanel scenario={(*scenario).clone()} {on_open} {on_variant} />
     });
     part("setup", code, None)
+}
+
+fn level_maker(session: Session, scene: Rc<Scene>, form: UseStateHandle<LevelForm>) -> Html {
+    let code = on_demand!(level, session: Session, scene: Rc<Scene>, form: UseStateHandle<LevelForm> => html! {
+        <LevelMaker {session} {scene} {form} />
+    });
+    part("level", code, None)
 }

@@ -56,14 +56,33 @@ pub fn next_letter<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Option
 }
 
 fn request(scene: &Scene, client: &NodeView, writes: u32) -> Option<QuickMove> {
-    let sample = scene.sample_requests.first()?;
-    let (words, request) = match sample.split(' ').collect::<Vec<_>>()[..] {
-        // Each write has a value of its own, so that the reader can tell which one was lost.
-        ["put", key, "1"] => (t!("sandbox-write", key = key, value = writes + 1), format!("put {key} {}", writes + 1)),
-        _ => (t!("sandbox-send", request = sample.as_str()), sample.clone()),
-    };
+    let (words, request) = next_request(scene.sample_requests.first()?, writes);
     let labels = Vec::from_iter((client.status == NodeStatus::Up).then(|| format!("invoke {} {request}", client.id)));
     Some(QuickMove { id: "request", place: Place::Node(client.id), icon: "send", words, labels })
+}
+
+/// A sample request in words, and as it's sent.
+fn next_request(sample: &str, writes: u32) -> (String, String) {
+    match sample.split(' ').collect::<Vec<_>>()[..] {
+        // Each write has a value of its own, so that the reader can tell which one was lost.
+        ["put", key, "1"] => (t!("sandbox-write", key = key, value = writes + 1), format!("put {key} {}", writes + 1)),
+        _ => (t!("sandbox-send", request = sample), sample.to_owned()),
+    }
+}
+
+/// The requests that can be handed straight to a server, in words and as actions. The nearest client sends each.
+pub fn handovers(scene: &Scene, server: NodeId, writes: u32) -> Vec<(String, Vec<String>)> {
+    // For a moment after a choice, the scene still has those of the server before.
+    let is_current = scene.inspector.as_ref().is_some_and(|inspector| inspector.node == server);
+    let all = scene.cards.as_ref().filter(|_| is_current).map_or(&[][..], |cards| &cards.handovers);
+    let way = |sample: &String| {
+        let is_own = |labels: &&Vec<String>| labels[0].splitn(3, ' ').nth(2) == Some(sample);
+        let mut labels = all.iter().filter(is_own).min_by_key(|labels| labels.len())?.clone();
+        let (words, request) = next_request(sample, writes);
+        labels[0] = format!("{}{request}", labels[0].strip_suffix(sample)?);
+        Some((words, labels))
+    };
+    scene.sample_requests.iter().filter_map(way).collect()
 }
 
 fn on_node(id: &'static str, icon: &'static str, verb: &str, words: String, node: NodeId) -> QuickMove {

@@ -11,7 +11,6 @@ use super::{
     view::{Sandbox, SandboxFrameProps},
 };
 use crate::{
-    platform::focus,
     run::{
         controls::{lost_request, picture},
         state::{AppAction, Motion},
@@ -27,12 +26,7 @@ impl Sandbox<'_> {
         let asking = session.clone();
         let on_why = clip.is_none().then(|| Callback::from(move |event| asking.ask_about(Command::Why { event })));
         let caption = html! { <StoryCaption scene={scene.clone()} playing={session.state.playing} {on_why} /> };
-        // These buttons disappear when they're pressed.
-        let act = self.act(false).reform(|labels| {
-            focus("[data-main]");
-            labels
-        });
-        let selected = selected::draw(session, scene, &act).filter(|_| clip.is_none());
+        let selected = selected::draw(self).filter(|_| clip.is_none());
         let lost = lost_request(scene).map(|(node, item)| t!("sandbox-lost", node = node, item = label(item)));
         let heading = lost.unwrap_or_else(|| t!("sandbox-holds"));
         let verdict = broken.filter(|_| selected.is_none()).map(|_| "wrong");

@@ -1,13 +1,19 @@
 //! Everything that the reader can do to the selected card or letter. It takes the narrator's place.
 
+use quorum_kernel::NodeId;
 use quorum_scene_core::{Fate, FlightView, NodeStatus, NodeView, Scene, i18n::name};
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
-use super::super::screen::{Way, draw_way, on_message, on_node};
+use super::{
+    super::screen::{Way, draw_way, on_message, on_node},
+    moves::handovers,
+    view::{Sandbox, SandboxFrameProps},
+};
 use crate::{
+    platform::focus,
     run::{
-        Session, StageAction,
+        StageAction,
         controls::{in_hand, verb_label},
         field_text, of_link,
         selection::Selection,
@@ -19,12 +25,23 @@ const NODE_VERBS: [&str; 11] =
     ["invoke", "crash", "restart", "isolate", "rejoin", "cross", "pause", "resume", "wipe", "fire", "clock"];
 const MESSAGE_VERBS: [&str; 3] = ["deliver", "duplicate", "delay"];
 
-/// A heading and what goes below it. `act` performs the actions of one move.
-pub fn draw(session: &Session, scene: &Scene, act: &Callback<Vec<String>>) -> Option<(String, Html)> {
+/// A heading and what goes below it.
+pub fn draw(sandbox: &Sandbox<'_>) -> Option<(String, Html)> {
+    let SandboxFrameProps { session, scene, .. } = sandbox.props;
     match session.state.selected.as_ref()? {
-        Selection::Node(id) => Some(of_card(session, scene, scene.nodes.iter().find(|node| node.id == *id)?, act)),
-        Selection::Message(id) => Some(of_letter(scene, scene.flights.iter().find(|flight| flight.id == *id)?, act)),
+        Selection::Node(id) => Some(of_card(sandbox, scene.nodes.iter().find(|node| node.id == *id)?)),
+        Selection::Message(id) => {
+            Some(of_letter(scene, scene.flights.iter().find(|flight| flight.id == *id)?, &act(sandbox, false)))
+        }
     }
+}
+
+/// Performs the actions of one move. These buttons disappear when they're pressed, so the focus moves on.
+fn act(sandbox: &Sandbox<'_>, sends_request: bool) -> Callback<Vec<String>> {
+    sandbox.act(sends_request).reform(|labels| {
+        focus("[data-main]");
+        labels
+    })
 }
 
 /// A button for each way. One without words of its own is called by its verb.
@@ -38,8 +55,9 @@ fn buttons(verbs: &[&str], ways: &dyn Fn(&str) -> Vec<Way>, act: &Callback<Vec<S
     verbs.iter().flat_map(|verb| ways(verb).into_iter().map(|way| button(verb, way))).collect()
 }
 
-fn of_card(session: &Session, scene: &Scene, node: &NodeView, act: &Callback<Vec<String>>) -> (String, Html) {
-    let (id, session) = (node.id, session.clone());
+fn of_card(sandbox: &Sandbox<'_>, node: &NodeView) -> (String, Html) {
+    let (id, session, scene) = (node.id, sandbox.props.session.clone(), &sandbox.props.scene);
+    let act = &act(sandbox, false);
     let links = scene.links.iter().filter(|link| link.a == id || link.b == id);
     let option = |peer, action: StageAction| {
         html! { <option value={action.label}>{ t!("sandbox-link-to", node = peer, action = action.words) }</option> }
@@ -50,6 +68,7 @@ fn of_card(session: &Session, scene: &Scene, node: &NodeView, act: &Callback<Vec
     let onchange = act.reform(|event: Event| vec![event.target_unchecked_into::<HtmlSelectElement>().value()]);
     let content = html! {
         <div class="way-list" role="group" aria-label={t!("acts-on", node = id)}>
+            <>{ hand_over(sandbox, id) }</>
             <>{ buttons(&NODE_VERBS, &|verb| on_node(scene, verb, node), act) }</>
             <select key={id.to_string()} name="link" aria-label={t!("sandbox-links")} {onchange}>
                 <option selected=true disabled=true>{ t!("sandbox-links") }</option>
@@ -62,6 +81,24 @@ fn of_card(session: &Session, scene: &Scene, node: &NodeView, act: &Callback<Vec
         NodeStatus::Down => (t!("ballot-down", node = id), content),
         _ => (t!("node-summary", node = id, caption = node.caption.clone()), content),
     }
+}
+
+/// The list of requests that a client can take straight to this server.
+fn hand_over(sandbox: &Sandbox<'_>, server: NodeId) -> Option<Html> {
+    let (words, actions): (Vec<_>, Vec<_>) =
+        handovers(&sandbox.props.scene, server, sandbox.writes()).into_iter().unzip();
+    let onchange = act(sandbox, true).reform(move |event: Event| {
+        let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize;
+        chosen.checked_sub(1).and_then(|index| actions.get(index)).cloned().unwrap_or_default()
+    });
+    (!words.is_empty()).then(|| {
+        html! {
+            <select name="hand-over" aria-label={t!("sandbox-hand-over")} {onchange}>
+                <option selected=true disabled=true>{ t!("sandbox-hand-over") }</option>
+                <>{ for words.into_iter().map(|words| html! { <option>{ words }</option> }) }</>
+            </select>
+        }
+    })
 }
 
 fn of_letter(scene: &Scene, flight: &FlightView, act: &Callback<Vec<String>>) -> (String, Html) {

@@ -58,6 +58,12 @@ impl Sandbox<'_> {
         })
     }
 
+    /// How many requests the reader has sent with buttons, up to the cursor.
+    pub fn writes(&self) -> u32 {
+        let presses = self.opened.presses.borrow();
+        presses.iter().filter(|it| it.sent_request && it.event < self.props.scene.clock.event).count() as u32
+    }
+
     pub fn act(&self, sends_request: bool) -> Callback<Vec<String>> {
         self.press(sends_request, |session, labels: Vec<String>| labels.into_iter().for_each(|it| session.act(it)))
     }

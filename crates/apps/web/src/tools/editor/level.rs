@@ -3,28 +3,39 @@
 use quorum_board::format::{Level, Sheet, SheetRule};
 use quorum_kernel::Text;
 use quorum_lesson_core::{BoardRun, Bundle, FORMAT, Lesson};
+use quorum_scene_core::Scenario;
 use serde_json::{Value, json};
 
 use super::{
     draft::Draft,
     markdown::Spot,
     start::{drafts, new_id},
+    words::button_words,
 };
 use crate::files::{load_draft, save_draft};
 
 /// The ID of the rules' section in a lesson that's made here.
 const SHEET: &str = "rules";
 
+#[derive(Clone, PartialEq)]
+pub struct LevelText {
+    pub title: String,
+    pub story: String,
+    pub goal: String,
+}
+
 /// A level with its text.
 #[derive(Clone, PartialEq)]
 pub struct NewLevel {
-    /// The game that the run was played in, without its steps.
+    /// The lesson that it's played in, without any steps.
     empty: Draft,
-    level: Level,
-    run: BoardRun,
-    /// The level's own names, by language.
-    names: Vec<(String, Vec<(String, String)>)>,
+    step: Value,
+    pub text: LevelText,
+    names: Names,
 }
+
+/// A level's own names, by language.
+type Names = Vec<(String, Vec<(String, String)>)>;
 
 impl NewLevel {
     /// `None` if the files aren't a game with a sheet.
@@ -49,18 +60,38 @@ impl NewLevel {
                 text.copy_section(lesson.sheet_id()?, SHEET);
                 text.keep_section(SHEET);
             }
-            text.set(&Spot::Title(String::new()), &run.name);
-            text.set(&Spot::Intro(String::new()), &run.question.goal);
         }
-        Some(Self { empty, level, run: run.clone(), names })
+        let text =
+            LevelText { title: run.name.clone(), story: run.question.story.clone(), goal: run.question.goal.clone() };
+        Some(Self::titled(empty, json!({ "level": level }), text, names))
+    }
+
+    /// A level that's a puzzle with the clock.
+    pub fn with_clock(scenario: &Scenario, step: Value, text: LevelText, language: &str) -> Self {
+        let mut empty = Draft::new("", scenario, language);
+        empty.set("/id", Value::Null);
+        let buttons = step.get("break").unwrap_or(&step["reach"])["puzzle"]["buttons"].as_array().into_iter().flatten();
+        let name =
+            |button: &Value| Some((button["id"].as_str()?.to_owned(), button_words(button["acts"][0].as_str()?)));
+        let own = Vec::from_iter(buttons.filter_map(name));
+        let names = empty.texts.keys().map(|language| (language.clone(), own.clone())).collect();
+        Self::titled(empty, step, text, names)
+    }
+
+    fn titled(mut empty: Draft, step: Value, text: LevelText, names: Names) -> Self {
+        for markdown in empty.texts.values_mut() {
+            markdown.set(&Spot::Title(String::new()), &text.title);
+            markdown.set(&Spot::Intro(String::new()), &text.goal);
+        }
+        Self { empty, step, text, names }
     }
 
     fn added_to(&self, mut draft: Draft) -> Draft {
-        let step = draft.insert(usize::MAX, json!({ "level": self.level }));
+        let step = draft.insert(usize::MAX, self.step.clone());
         for (language, text) in &mut draft.texts {
-            text.set(&Spot::Title(step.clone()), &self.run.name);
-            text.set(&Spot::Intro(step.clone()), &self.run.question.story);
-            text.set(&Spot::Part(step.clone(), "Goal".to_owned()), &self.run.question.goal);
+            text.set(&Spot::Title(step.clone()), &self.text.title);
+            text.set(&Spot::Intro(step.clone()), &self.text.story);
+            text.set(&Spot::Part(step.clone(), "Goal".to_owned()), &self.text.goal);
             for (id, name) in self.names.iter().filter(|(own, _)| own == language).flat_map(|(_, names)| names) {
                 text.set(&Spot::Name(step.clone(), id.clone()), name);
             }
@@ -76,9 +107,18 @@ impl NewLevel {
         draft.bundle()
     }
 
-    /// The title and the ID of each draft that has the same protocol and the same sheet.
+    /// The title and the ID of each draft that the level fits into.
     pub fn fitting_drafts(&self, language: &str) -> Vec<(String, String)> {
-        let fits = |draft: &Draft| ["/scenario", "/sheet"].iter().all(|path| draft.get(path) == self.empty.get(path));
+        let is_game = self.step.get("level").is_some();
+        let fixed = |draft: &Draft| {
+            let mut parts = ["/scenario", "/sheet", "/beside"].map(|path| draft.get(path).clone());
+            // A step with the clock has these in its `cluster`.
+            for name in ["servers", "clients", "seed", "mutant"].into_iter().filter(|_| !is_game) {
+                parts[0][name] = Value::Null;
+            }
+            parts
+        };
+        let fits = |draft: &Draft| (draft.kind(0) == "level") == is_game && fixed(draft) == fixed(&self.empty);
         let all = drafts(language).into_iter().filter(|(_, draft)| fits(draft));
         all.map(|(title, draft)| (title, draft.id().to_owned())).collect()
     }

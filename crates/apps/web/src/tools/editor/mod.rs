@@ -19,6 +19,7 @@ mod words;
 
 pub use desk::{Desk, Preview};
 pub use fields::TextField;
-pub use level::NewLevel;
+pub use level::{LevelText, NewLevel};
 pub use start::{CaptureDialog, DraftList};
 pub use state::fetch_predicates;
+pub use words::{action_words, verb_name};

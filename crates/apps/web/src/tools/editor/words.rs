@@ -43,6 +43,11 @@ pub fn action_words(label: &str) -> String {
     }
 }
 
+/// The same, but no longer than a button's name can be.
+pub fn button_words(label: &str) -> String {
+    action_words(label).chars().take(60).collect::<String>().trim().to_owned()
+}
+
 pub fn goal_words(goal: &Goal, protocol: &str, predicates: &[Predicate]) -> String {
     match goal {
         Goal::Break(id) => {
@@ -134,11 +139,8 @@ fn suggest(draft: &Draft, predicates: &[Predicate]) -> Vec<(Spot, String)> {
             _ => {}
         }
         for button in step.frame.puzzle.iter().flat_map(|puzzle| &puzzle.buttons) {
-            let words = button.acts.first().map(|label| action_words(label)).unwrap_or_default();
-            all.push((
-                Spot::Name(id(), button.id.clone()),
-                words.chars().take(60).collect::<String>().trim().to_owned(),
-            ));
+            let words = button.acts.first().map(|label| button_words(label)).unwrap_or_default();
+            all.push((Spot::Name(id(), button.id.clone()), words));
         }
     }
     for stake in &lesson.stakes {

@@ -269,7 +269,7 @@ fn SearchForm(props: &SearchFormProps) -> Html {
         <form class="search-form" onsubmit={submit} novalidate=true>
             if let Some(vocabulary) = &props.vocabulary {
                 <p>{ t!("ask-words") }</p>
-                { vocabulary.draw(&parts, &nodes, &Callback::from(move |parts| set_parts.set(parts))) }
+                { vocabulary.draw(&parts, &nodes, true, &Callback::from(move |parts| set_parts.set(parts))) }
                 <details><summary>{ summary }</summary><div>{ limits }</div></details>
             } else {
                 <p>{ t!("search-words") }</p>

@@ -4,5 +4,6 @@ mod conditions;
 mod dialog;
 mod status;
 
+pub use conditions::Vocabulary;
 pub use dialog::SearchDialog;
 pub use status::search_status;

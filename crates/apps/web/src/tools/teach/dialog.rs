@@ -65,7 +65,7 @@ pub fn TeachDialog(props: &TeachDialogProps) -> Html {
                 }
                 <h3>{ t!("teach-write") }</h3>
                 <p class="line">
-                    if props.lesson.is_none() { <a class="btn" data-action="make-level" href={Route::by_hand().href()}>{ t!("level-make") }</a> }
+                    if props.lesson.is_none() { { open("make-level", Dialog::Level, t!("level-make")) } }
                     if !is_game { { open("capture", Dialog::Capture, t!("editor-capture")) } }
                     if let Some(files) = props.lesson.as_ref().filter(|files| has_solutions && !is_game && !matches!(files.origin, LessonOrigin::Link(_))) {
                         <a class="btn" data-action="edit" href={Route::Editor(Some(files.id.clone())).href() + &files.query(None).suffix()}>{ if load_draft(&files.id).is_some() { t!("editor-edit") } else { t!("editor-edit-copy") } }</a>

@@ -1,0 +1,81 @@
+//! The fields for a level's verbs.
+
+use quorum_board::format::Verbs;
+use web_sys::HtmlSelectElement;
+use yew::{Callback, Event, Html, TargetCast, html};
+
+use crate::t;
+
+/// The most that a budget can be set to.
+const BUDGET_MAX: u8 = 9;
+
+/// The budgets that a verb can have.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Limits {
+    Always,
+    Never,
+    Either,
+}
+
+pub struct Budgets<'a> {
+    pub verbs: &'a Verbs,
+    /// The verbs to choose from.
+    pub offered: &'a [&'a str],
+    pub words: &'a dyn Fn(&str) -> String,
+    pub limits: fn(&str) -> Limits,
+    pub on_change: Callback<Verbs>,
+}
+
+impl Budgets<'_> {
+    /// A budget for each verb of the level, and a list that adds another one.
+    pub fn draw(&self) -> Html {
+        let others = self.offered.iter().filter(|verb| !self.verbs.contains_key(**verb));
+        let options = others.map(|verb| html! { <option value={verb.to_string()}>{ (self.words)(verb) }</option> });
+        let limits = self.limits;
+        let add = self.on_choice(Box::new(move |verbs, verb| {
+            let budget = (limits(&verb) != Limits::Never).then_some(1);
+            verbs.insert(verb, budget);
+        }));
+        html! {
+            <>
+                <h3>{ t!("level-verbs") }</h3>
+                <div class="budgets">{ for self.verbs.iter().map(|(verb, budget)| self.row(verb, *budget)) }</div>
+                <>{ for [html! {
+                    <select key={self.verbs.len()} name="add-verb" aria-label={t!("level-add-verb")} onchange={add}>
+                        <option selected=true disabled=true>{ t!("level-add-verb") }</option>{ for options }
+                    </select>
+                }] }</>
+            </>
+        }
+    }
+
+    fn row(&self, verb: &str, budget: Option<u8>) -> Html {
+        let (own, limits) = (verb.to_owned(), (self.limits)(verb));
+        let onchange = self.on_choice(Box::new(move |verbs, choice| match choice.parse() {
+            Ok(0) => drop(verbs.remove(&own)),
+            count => drop(verbs.insert(own.clone(), count.ok())),
+        }));
+        let last = if limits == Limits::Never { 0 } else { BUDGET_MAX.max(budget.unwrap_or(0)) };
+        html! {
+            <label key={format!("{verb} {budget:?}")} class="budget-row">{ (self.words)(verb) }
+                <select data-budget={verb.to_owned()} {onchange}>
+                    <option value="0">{ t!("level-verb-off") }</option>
+                    { for (1..=last).map(|count| html! { <option selected={budget == Some(count)}>{ count }</option> }) }
+                    if limits != Limits::Always { <option value="any" selected={budget.is_none()}>{ t!("level-verb-any") }</option> }
+                </select>
+            </label>
+        }
+    }
+
+    fn on_choice(&self, change: Change) -> Callback<Event> {
+        let verbs = self.verbs.clone();
+        self.on_change.reform(move |event: Event| {
+            let mut verbs = verbs.clone();
+            change(&mut verbs, event.target_unchecked_into::<HtmlSelectElement>().value());
+            verbs
+        })
+    }
+}
+
+/// Changes the verbs after a choice in a list.
+type Change = Box<dyn Fn(&mut Verbs, String)>;

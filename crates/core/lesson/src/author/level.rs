@@ -1,0 +1,125 @@
+//! Makes a puzzle from a position, a goal and some verbs, and says whether it can be won.
+
+use std::collections::BTreeMap;
+
+use quorum_kernel::Text;
+use quorum_sim::{Recording, Scenario, VERBS};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use super::{
+    Author, Goal, fields, no_run,
+    puzzle::{buttons, paces},
+    tape::Tape,
+};
+use crate::{
+    format::BudgetItem,
+    solve::{
+        blind,
+        ways::{self, Shortest},
+    },
+};
+
+/// The `patience-ms` and `delay-ms` of the puzzles that are searched. The first has time for slow harm, and the second has
+/// more moments for a move.
+const PACES_MS: [(u32, u32); 2] = [(1_000, 250), (200, 50)];
+
+/// The position, the goal and the verbs of a level.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Proposal {
+    /// A recording in JSON. The level starts at its cursor, and its later moves are tried as a solution.
+    pub run: String,
+    /// What the learner has to do.
+    pub goal: Goal,
+    /// The learner's verbs, each with its budget. Repairs, such as `restart`, have none.
+    pub verbs: BTreeMap<String, Option<u8>>,
+}
+
+/// What the solver says about a [`Proposal`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Appraisal {
+    /// The goal is true at the start.
+    AlreadyTrue,
+    /// It comes true without a move.
+    NeedsNoMove,
+    /// No way to play wins.
+    Impossible,
+    /// No way with up to this many moves wins, and then the search has run out of events.
+    Unknown(u32),
+    /// It can be won.
+    Winnable {
+        /// The step for `steps`, with its solution and `par`.
+        step: Value,
+        /// How often random play wins, in percent.
+        random_percent: u32,
+    },
+}
+
+impl Author<'_> {
+    pub(super) fn appraise(&self, proposal: &Proposal) -> Result<Appraisal, Text> {
+        let tape = Tape::from_cursor(self.protocol, &Recording::parse(&proposal.run).map_err(|bad| bad.text())?)?;
+        let mut own = tape.actions_after(tape.start);
+        own.retain(|action| proposal.verbs.contains_key(action.label.verb()));
+        let rules = rules(&proposal.verbs);
+        let step_with = |pace: Value| {
+            let mut rules = rules.clone();
+            rules["puzzle"] = pace;
+            self.task(&tape, tape.start, &proposal.goal, &rules)
+        };
+        let hold = tape.eventful_kinds();
+        let open_steps = PACES_MS.map(|(patience, delay)| {
+            step_with(json!({ "hold": hold, "patience-ms": patience, "delay-ms": delay, "buttons": buttons(&own) }))
+        });
+        if self.bind(&[&open_steps[0]])?.task.is_solved_in(&tape.history.run_at(tape.start.0)) {
+            return Ok(Appraisal::AlreadyTrue);
+        }
+        if blind::wins_with(&mut self.board(&open_steps[0]).ok_or_else(no_run)?, |_| None) {
+            return Ok(Appraisal::NeedsNoMove);
+        }
+        // The author's own moves can be more than a search gets to.
+        let with_own = |pace| self.settle_puzzle(self.with_actions(step_with(pace), &tape, &own)?).ok();
+        if let Some(step) = paces(&tape, &own).into_iter().find_map(with_own) {
+            return self.winnable(step);
+        }
+        let mut tried = None;
+        for step in open_steps {
+            let moves = match ways::shortest(&mut self.board(&step).ok_or_else(no_run)?) {
+                Shortest::Way(way) => {
+                    let names = Vec::from_iter(way.into_iter().map(|one| one.name));
+                    match self.with_solution(step, &names, 0) {
+                        Some(step) => return self.winnable(step),
+                        None => names.len().saturating_sub(1) as u32,
+                    }
+                }
+                Shortest::LongerThan(moves) => moves,
+                Shortest::Impossible => continue,
+            };
+            tried = Some(moves.min(tried.unwrap_or(moves)));
+        }
+        Ok(tried.map_or(Appraisal::Impossible, Appraisal::Unknown))
+    }
+
+    fn winnable(&self, mut step: Value) -> Result<Appraisal, Text> {
+        let mut board = self.board(&step).ok_or_else(no_run)?;
+        let par = board.solution.len() as u32;
+        let (wins, tries) = blind::play_at_random(&mut board, par);
+        // With these, the step fits every lesson that has the same settings.
+        let Scenario { servers, clients, seed, mutant, .. } = board.history().run().scenario();
+        fields(&mut step)["cluster"] =
+            json!({ "servers": servers, "clients": clients, "seed": seed.to_string(), "mutant": mutant });
+        Ok(Appraisal::Winnable { step, random_percent: (100 * wins).div_ceil(tries) })
+    }
+}
+
+/// The `controls` and the `budget` for these verbs.
+fn rules(verbs: &BTreeMap<String, Option<u8>>) -> Value {
+    let controls = Vec::from_iter(VERBS.iter().filter(|verb| verbs.contains_key(**verb)));
+    let mut budget = json!({});
+    for verb in &controls {
+        if let Some(item) = BudgetItem::of_verb(verb) {
+            let count = u64::from(verbs[**verb].unwrap_or(u8::MAX));
+            budget[item.word()] = (budget[item.word()].as_u64().unwrap_or(0) + count).into();
+        }
+    }
+    json!({ "controls": controls, "budget": budget })
+}
