@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
-use crate::class::empty_folder;
+use crate::{class::empty_folder, sandbox};
 
 fn make(page: &Page, label: &str) {
     page.see(".by-hand");
@@ -61,7 +61,7 @@ fn a_position_becomes_a_level_that_others_can_win() {
         make(page, "timeout n3");
         page.click("[data-tab=level]");
         page.choose("[name=goal]", "two-crowns");
-        page.choose("[data-budget=timeout]", "Remove");
+        page.choose("[data-budget=timeout]", "0");
         page.see("[data-verdict=impossible]");
         page.click("[data-tab=rules]");
         switch_rule(page, "elect", "every-candidate");
@@ -80,6 +80,42 @@ fn a_position_becomes_a_level_that_others_can_win() {
         }
         page.read(".broken .alarm", "Two leaders");
         page.see("[data-rule=elect].lit");
+    });
+}
+
+#[test]
+fn a_run_with_the_clock_becomes_a_level_that_others_can_win() {
+    visit("clock-level", LAPTOP.still(), |page| {
+        page.open_ready_sandbox("rpc");
+        page.use_menu("make-level");
+        page.choose("[name=goal]", "at-most-once");
+        page.choose("[data-budget=crash]", "0");
+        page.see("[data-verdict=impossible]");
+
+        page.click("[data-tab=rules]");
+        page.click(".rules summary");
+        page.click("[data-variant=forgets-calls]");
+        sandbox::press(page, "[data-move=request]");
+        page.click("[data-tab=level]");
+        page.read("[data-verdict=winnable]", "in 1 move");
+        page.choose("[name=start]", "0");
+        page.read("[data-verdict=winnable]", "in 2 moves");
+        let level = link(page, "level-link");
+        page.must_be_accessible("making a level with the clock");
+        page.click("[data-action=new-lesson]");
+        page.see("[data-step=puzzle-1] [data-action=check-draft]");
+
+        page.go_to(&level);
+        page.click("[data-move=button-1]");
+        page.see(".letter.in-hand[data-message^='c1>']");
+        page.click("[data-main]");
+        page.see(".letter.in-hand[data-message^='n1>']");
+        page.click("[data-move=drop]");
+        page.until(
+            "the win",
+            "one('[data-medal]') != null || void one('[data-playing=false] [data-main]')?.click()",
+            "",
+        );
     });
 }
 
@@ -136,7 +172,7 @@ fn a_run_goes_on_with_the_clock_and_its_captions() {
         page.see(".sandbox [data-node=n1][data-status=down]");
         assert_eq!(page.value("one('[name=caption]').value", Value::Null), "Oslo falls");
 
-        crate::sandbox::press(page, "[data-node=n2] [data-move=crash]");
+        sandbox::press(page, "[data-node=n2] [data-move=crash]");
         page.click("[name=caption]");
         page.type_in("So does <b>n2</b>");
         page.until("the kept run", "Object.values(localStorage).some(run => run.includes(arg))", "n2</b>");

@@ -116,6 +116,23 @@ fn a_selected_card_or_letter_has_more_moves() {
 }
 
 #[test]
+fn a_request_is_handed_to_a_follower_and_a_reload_stays_by_hand() {
+    visit("sandbox-hand-over", PHONE.still(), |page| {
+        page.open_ready_sandbox("raft");
+        page.click("[data-action=by-hand]");
+        page.select_card("n3");
+        page.choose("[name=hand-over]", "Write x = 1");
+        page.see(".letter[data-message^='n3>c1']");
+        page.see_no(".letter.lost");
+        page.read("[data-move=request]", "Write x = 2");
+        page.until("the run's address", "/kept.*by-hand/.test(location.hash)", Value::Null);
+        page.reload();
+        page.see(".letter[data-message^='n3>c1']");
+        page.see("[data-action=with-clock]");
+    });
+}
+
+#[test]
 fn the_lecture_view_keeps_the_run() {
     visit("sandbox-lecture", LAPTOP.still(), |page| {
         page.open_ready_sandbox("raft");

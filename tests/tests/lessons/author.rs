@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::file;
 
-pub(super) fn ask(lesson: &Value, step: usize, work: Work) -> Result<Answer, Text> {
+fn ask(lesson: &Value, step: usize, work: Work) -> Result<Answer, Text> {
     thread_local!(static SCHEMA: Value = file("lesson.schema.json").parse().expect("JSON"));
     let protocol = All::IDS.iter().position(|id| lesson["scenario"]["protocol"] == *id).expect("a protocol");
     let predicates = SCHEMA.with(|schema| Predicate::all(schema, protocol));

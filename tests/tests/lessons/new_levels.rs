@@ -2,14 +2,14 @@
 
 use quorum_lesson::{
     BudgetItem,
-    author::{Answer, Appraisal, Goal, Proposal, Work},
+    author::{Appraisal, Goal, Proposal},
 };
 use quorum_scene::{Command, LessonSource, Reply, i18n::say};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
 use super::{
-    author::{ask, assert_passes, lesson_of, shop},
+    author::{assert_passes, lesson_of, shop},
     curriculum, file, lesson,
 };
 
@@ -33,11 +33,8 @@ fn act(label: &str) -> Command {
 
 fn appraise(run: &Value, goal: Goal, verbs: Verbs<'_>) -> Appraisal {
     let verbs = verbs.iter().map(|(verb, budget)| ((*verb).to_owned(), *budget)).collect();
-    let work = Work::Appraise(Proposal { run: run.to_string(), goal, verbs });
-    match ask(&json!({ "scenario": run["scenario"] }), 0, work).map_err(|why| say(&why)) {
-        Ok(Answer::Appraisal(appraisal)) => appraisal,
-        other => panic!("{other:?}"),
-    }
+    let proposal = Proposal { run: run.to_string(), goal, verbs };
+    quorum_protocols::jobs().appraise(&proposal).unwrap_or_else(|why| panic!("{}", say(&why)))
 }
 
 /// The fields of a winnable level's step, which has to pass the check.

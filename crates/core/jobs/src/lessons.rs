@@ -75,6 +75,14 @@ impl Jobs {
         author::answer(&entry.protocol, entry.begin, request)
     }
 
+    /// Works for “Make a level”. See [`author::Proposal::appraise`].
+    #[doc(hidden)]
+    pub fn appraise(&self, proposal: &author::Proposal) -> Result<author::Appraisal, Text> {
+        let id = proposal.recording()?.scenario.protocol;
+        let entry = self.entry(&id).ok_or_else(|| BadRecording::Protocol(id).text())?;
+        proposal.appraise(&entry.protocol, entry.begin)
+    }
+
     fn entry_of(&self, lesson: &Lesson) -> Result<&Entry, LessonFault> {
         let id = &lesson.scenario.protocol;
         self.entry(id).ok_or_else(|| LessonFault::unknown_protocol("scenario.protocol", id, &self.ids()))

@@ -12,11 +12,10 @@ use quorum_sim::Micros;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+pub use self::goals::{Argument, Goal, Predicate};
+#[doc(hidden)]
+pub use self::level::{Appraisal, Proposal};
 use self::tape::Tape;
-pub use self::{
-    goals::{Argument, Goal, Predicate},
-    level::{Appraisal, Proposal},
-};
 use crate::{
     any_protocol::AnyProtocol,
     bound::BoundStep,
@@ -55,8 +54,6 @@ pub enum Work {
     },
     /// Works out what follows from a change: a puzzle's solution and `par`, or which fixes hold.
     Settle,
-    /// Makes a new puzzle from a position, if the solver can win it. The lesson has the scenario of its run.
-    Appraise(Proposal),
 }
 
 /// The result of some [`Work`].
@@ -66,8 +63,6 @@ pub enum Answer {
     Choices(Box<Choices>),
     /// A step for `steps`.
     Step(Value),
-    /// The answer to [`Work::Appraise`].
-    Appraisal(Appraisal),
 }
 
 /// What the author of a step can choose from.
@@ -94,11 +89,9 @@ pub struct Choices {
 /// # Errors
 /// If the lesson can't be read, or if its run doesn't allow what was asked for.
 pub fn answer(protocol: &AnyProtocol, begin_search: BeginSearch, request: &Request) -> Result<Answer, Text> {
-    let author = Author { protocol, begin_search, request };
-    match &request.work {
-        Work::FromRun(json) => return author.step_from_run(json).map(Answer::Step),
-        Work::Appraise(proposal) => return author.appraise(proposal).map(Answer::Appraisal),
-        _ => {}
+    let author = Author { protocol, begin_search, lesson: &request.lesson, predicates: &request.predicates };
+    if let Work::FromRun(json) = &request.work {
+        return author.step_from_run(json).map(Answer::Step);
     }
     let lesson = Lesson::parse_outline(&request.lesson.to_string()).map_err(problem)?;
     let (own, source) = (lesson.steps.get(request.step).ok_or_else(no_run)?, &request.lesson["steps"][request.step]);
@@ -127,13 +120,14 @@ pub fn answer(protocol: &AnyProtocol, begin_search: BeginSearch, request: &Reque
 struct Author<'a> {
     protocol: &'a AnyProtocol,
     begin_search: BeginSearch,
-    request: &'a Request,
+    lesson: &'a Value,
+    predicates: &'a [Predicate],
 }
 
 impl Author<'_> {
     /// A lesson with only these steps.
     fn lesson_of(&self, steps: &[&Value]) -> Result<Lesson, Text> {
-        let scenario = &self.request.lesson["scenario"];
+        let scenario = &self.lesson["scenario"];
         let json = json!({ "format": 1, "id": "draft", "minutes": 1, "scenario": scenario, "steps": steps });
         Lesson::parse(&json.to_string()).map_err(problem)
     }

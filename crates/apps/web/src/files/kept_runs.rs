@@ -7,7 +7,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::platform::{
     browser::{random, storage},
+    query::Query,
     route::{Route, rename_page},
+    site,
 };
 
 const PREFIX: &str = "quorum.run.";
@@ -66,6 +68,15 @@ impl RunKeeper {
     /// Leaves the kept run as it is. The next save starts another one.
     pub fn start_another(&self) {
         self.id.take();
+    }
+
+    /// Notes in the address whether the run is played by hand, so that a reload continues that way.
+    pub fn show_mode(&self, by_hand: bool) {
+        let url = gloo::utils::window().location().href().unwrap_or_default();
+        let (route, query) = (Route::of_url(&url), Query::parse(&url));
+        if query.by_hand != by_hand && self.id.borrow().clone().is_some_and(|id| route == Route::Kept(id)) {
+            site::replace_address(&(route.href() + &Query { by_hand, ..query }.suffix()));
+        }
     }
 
     /// Returns false if the browser refuses. A run keeps its name in the list unless `renames`.

@@ -13,7 +13,7 @@ use crate::{
         state::{AppAction, Dialog, Pane},
     },
     t,
-    tools::{runs::RunsDialog, setup::Variant},
+    tools::{editor::CaptureDialog, runs::RunsDialog, setup::Variant},
     widgets::{Crumb, Header, draw_icon, help_dialog, keys_dialog},
 };
 
@@ -37,7 +37,7 @@ pub fn dialog(
         Dialog::Share => share_dialog(session, lesson, on_close),
         Dialog::Teach => Detail::Teach { step: session.step_id(), lesson, on_dialog, on_close }.draw(),
         Dialog::Check => Detail::Check { bundle: lesson?.bundle, on_close }.draw(),
-        Dialog::Capture => Detail::Capture { session, on_close }.draw(),
+        Dialog::Capture => capture_dialog(session, on_close),
         Dialog::Runs => runs_dialog(on_close),
         // The lesson's page and the sandbox draw these.
         Dialog::HandIn | Dialog::Challenge | Dialog::Level => return None,
@@ -50,6 +50,13 @@ fn share_dialog(session: Session, lesson: Option<LessonFiles>, on_close: Callbac
         <Share {session} {lesson} {on_close} />
     });
     part("share", code, Some(close))
+}
+
+fn capture_dialog(session: Session, on_close: Callback<()>) -> Html {
+    let close = on_close.clone();
+    let code =
+        on_demand!(level, session: Session, on_close: Callback<()> => html! { <CaptureDialog {session} {on_close} /> });
+    part("capture", code, Some(close))
 }
 
 pub fn runs_dialog(on_close: Callback<()>) -> Html {

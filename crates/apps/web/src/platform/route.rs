@@ -75,7 +75,7 @@ impl Route {
     }
 
     /// The route of a whole URL.
-    fn of_url(url: &str) -> Self {
+    pub fn of_url(url: &str) -> Self {
         url.strip_prefix(&site::root()).map_or(Self::Missing, Self::parse)
     }
 

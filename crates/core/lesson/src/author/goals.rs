@@ -159,7 +159,7 @@ impl Author<'_> {
             Vec::from_iter(all.filter(|(it, _)| it.holds(last) && !it.holds(&first)).take(4 * OFFERED_MAX))
         };
         // A puzzle has a goal of its own for each broken property. Other steps are most likely about that too.
-        let (broken, others): (Vec<_>, Vec<_>) = self.request.predicates.iter().partition(|it| it.name == "broken");
+        let (broken, others): (Vec<_>, Vec<_>) = self.predicates.iter().partition(|it| it.name == "broken");
         let mut groups = Vec::from_iter(broken.into_iter().filter(|_| !is_puzzle).chain(others).map(of));
         if is_puzzle {
             self.leave_out_inevitable(tape, &mut groups);

@@ -13,6 +13,8 @@ use super::{
     tape::Tape,
 };
 use crate::{
+    any_protocol::AnyProtocol,
+    check::BeginSearch,
     format::BudgetItem,
     solve::{
         blind,
@@ -55,16 +57,35 @@ pub enum Appraisal {
     },
 }
 
+impl Proposal {
+    /// Reads the run.
+    ///
+    /// # Errors
+    /// If it isn't a recording.
+    pub fn recording(&self) -> Result<Recording, Text> {
+        Recording::parse(&self.run).map_err(|bad| bad.text())
+    }
+
+    /// Makes the puzzle, if the solver can win it.
+    ///
+    /// # Errors
+    /// If the run can't be played, or if the goal isn't one of its protocol.
+    pub fn appraise(&self, protocol: &AnyProtocol, begin_search: BeginSearch) -> Result<Appraisal, Text> {
+        let run = self.recording()?;
+        let author = Author { protocol, begin_search, lesson: &json!({ "scenario": run.scenario }), predicates: &[] };
+        author.appraise(&Tape::from_cursor(protocol, &run)?, self)
+    }
+}
+
 impl Author<'_> {
-    pub(super) fn appraise(&self, proposal: &Proposal) -> Result<Appraisal, Text> {
-        let tape = Tape::from_cursor(self.protocol, &Recording::parse(&proposal.run).map_err(|bad| bad.text())?)?;
+    fn appraise(&self, tape: &Tape, proposal: &Proposal) -> Result<Appraisal, Text> {
         let mut own = tape.actions_after(tape.start);
         own.retain(|action| proposal.verbs.contains_key(action.label.verb()));
         let rules = rules(&proposal.verbs);
         let step_with = |pace: Value| {
             let mut rules = rules.clone();
             rules["puzzle"] = pace;
-            self.task(&tape, tape.start, &proposal.goal, &rules)
+            self.task(tape, tape.start, &proposal.goal, &rules)
         };
         let hold = tape.eventful_kinds();
         let open_steps = PACES_MS.map(|(patience, delay)| {
@@ -77,8 +98,8 @@ impl Author<'_> {
             return Ok(Appraisal::NeedsNoMove);
         }
         // The author's own moves can be more than a search gets to.
-        let with_own = |pace| self.settle_puzzle(self.with_actions(step_with(pace), &tape, &own)?).ok();
-        if let Some(step) = paces(&tape, &own).into_iter().find_map(with_own) {
+        let with_own = |pace| self.settle_puzzle(self.with_actions(step_with(pace), tape, &own)?).ok();
+        if let Some(step) = paces(tape, &own).into_iter().find_map(with_own) {
             return self.winnable(step);
         }
         let mut tried = None;

@@ -100,7 +100,7 @@ impl Author<'_> {
 
     /// A `break` or `reach` step without a solution.
     pub(super) fn task(&self, tape: &Tape, start: Moment, goal: &Goal, rules: &Value) -> Value {
-        let mut step = tape.frame(&self.request.lesson, start);
+        let mut step = tape.frame(self.lesson, start);
         for (name, value) in rules.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null()) {
             step[name] = value.clone();
         }

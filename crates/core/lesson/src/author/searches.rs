@@ -22,7 +22,7 @@ impl Author<'_> {
     pub(super) fn hunt(&self, tape: &Tape) -> Result<Value, Text> {
         let property = *tape.broken().first().ok_or_else(no_attack)?;
         let attempt = |(from, mut search): (Moment, Value)| {
-            let mut step = tape.frame(&self.request.lesson, from);
+            let mut step = tape.frame(self.lesson, from);
             let start = Recording::upto(&tape.history, tape.history.branch(), from.0);
             let job = serde_json::from_value::<StepSearch>(search.clone()).ok()?.job(Some(property), start);
             search["finds"] = self.finds(job, PROBE_STATES).filter(|actions| *actions > 0)?.into();

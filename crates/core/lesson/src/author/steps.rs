@@ -63,7 +63,7 @@ impl Author<'_> {
     }
 
     fn demonstration(&self, tape: &Tape, kind: &str, when: Option<&Value>, old: &Value) -> Result<Value, Text> {
-        let mut step = tape.frame(&self.request.lesson, tape.start);
+        let mut step = tape.frame(self.lesson, tape.start);
         step["controls"] = json!([]);
         if kind != "watch" {
             step["moves"] = tape.moves(tape.start, tape.end()).into();
@@ -86,7 +86,7 @@ impl Author<'_> {
         let event = tape.events().find(|(event, _)| event.label.as_str().split('#').next() == Some(label));
         let index = event.ok_or_else(no_run)?.0.index;
         let last_action = tape.actions().into_iter().rfind(|action| action.index < index);
-        let mut step = tape.frame(&self.request.lesson, last_action.map_or((0, 0), |it| (it.index, it.at)));
+        let mut step = tape.frame(self.lesson, last_action.map_or((0, 0), |it| (it.index, it.at)));
         (step["cluster"]["mutant"], step["on"]) = (Value::Null, label.into());
         step["moves"] = json!([{ "run-for-ms": 50 }]);
         self.checked(json!({ "turn": step }))

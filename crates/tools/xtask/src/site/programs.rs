@@ -44,8 +44,15 @@ const SLOW_PASSES: [&str; 19] = [
 ];
 
 /// The small program that reads files, and the largest ones of each kind.
-const ALSO_SHRUNK: [&str; 5] =
-    ["engine-files", "engine-node", "engine-board-raft", "engine-search-zab", "engine-search-etcd"];
+const ALSO_SHRUNK: [&str; 7] = [
+    "engine-files",
+    "engine-node",
+    "engine-board-raft",
+    "engine-search-zab",
+    "engine-search-etcd",
+    "engine-search-traffic",
+    "engine-search-sharded",
+];
 
 /// A program that the browser runs.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,10 +11,10 @@ use quorum_lesson_core::{BoardRun, prose::plain};
 use web_sys::HtmlSelectElement;
 use yew::{Event, Html, Properties, TargetCast, component, html};
 
-use super::{state::OpenRun, verbs::budgets};
+use super::{super::waiting::part, state::OpenRun, verbs::budgets};
 use crate::{
     game::BoardProgram,
-    platform::{use_task, use_translation},
+    platform::{on_demand::on_demand, use_task, use_translation},
     t,
     tools::{
         editor::NewLevel,
@@ -23,14 +23,20 @@ use crate::{
     widgets::when_loaded,
 };
 
+/// Its code is downloaded when it's opened.
+pub fn panel(open: OpenRun, screen: Option<Rc<Screen>>) -> Html {
+    let code = on_demand!(level, open: OpenRun, screen: Option<Rc<Screen>> => html! { <LevelMaker {open} {screen} /> });
+    part("level", code, None)
+}
+
 #[derive(Properties, PartialEq)]
-pub struct LevelMakerProps {
-    pub open: OpenRun,
-    pub screen: Option<Rc<Screen>>,
+struct LevelMakerProps {
+    open: OpenRun,
+    screen: Option<Rc<Screen>>,
 }
 
 #[component]
-pub fn LevelMaker(LevelMakerProps { open, screen }: &LevelMakerProps) -> Html {
+fn LevelMaker(LevelMakerProps { open, screen }: &LevelMakerProps) -> Html {
     use_translation();
     let level = open.run.level(&open.game);
     let (game, asked, protocol) = ((*open.game).clone(), level.clone(), open.files.lesson.scenario.protocol.clone());

@@ -19,7 +19,6 @@ use yew::{Callback, Html, Properties, classes, component, html, use_memo, use_mu
 
 use self::{
     bar::{Overlay, bar},
-    level::LevelMaker,
     share::ShareRun,
     state::{OpenRun, use_open_run},
     story::{Transport, heading},
@@ -146,7 +145,7 @@ fn ByHand(ByHandProps { files, game, first, kept }: &ByHandProps) -> Html {
     let panel = match *tab {
         Tab::Rules => sheet::rules(&open, screen.as_deref(), &has_details),
         Tab::Verbs => verbs::switches(&open, screen.as_deref()),
-        Tab::Level => html! { <LevelMaker open={open.clone()} screen={screen.clone()} /> },
+        Tab::Level => level::panel(open.clone(), screen.clone()),
     };
     let setter = overlay.setter();
     let show = Callback::from(move |overlay| setter.set(overlay));

@@ -3,10 +3,10 @@
 mod panes;
 mod views;
 
-use std::rc::Rc;
+use std::{rc::Rc, sync::Arc};
 
 use quorum_lesson_core::Bundle;
-use quorum_scene_core::Scene;
+use quorum_scene_core::{Scenario, Scene};
 use wasm_bindgen_futures::JsFuture;
 use yew::{Callback, Html, component, html};
 
@@ -21,9 +21,8 @@ use crate::{
     platform::{on_demand::on_demand, site, use_task, use_translation},
     run::{Session, state::Dialog},
     tools::{
-        editor::CaptureDialog,
         search::SearchDialog,
-        setup::Variant,
+        setup::{SetupPanel, Variant},
         teach::{CheckDialog, TeachDialog},
     },
 };
@@ -34,11 +33,11 @@ pub enum Detail {
     Rules { session: Session, scene: Rc<Scene> },
     State { session: Session, scene: Rc<Scene> },
     Timeline { session: Session, scene: Rc<Scene>, axis: Axis, lists_picture: bool, has_transport: bool },
+    Setup { scenario: Arc<Scenario>, on_open: Callback<Scenario>, on_variant: Callback<Variant> },
     View { session: Session, scene: Rc<Scene>, axis: Axis },
     Search { session: Session, scene: Rc<Scene>, variant: Option<Variant>, has_goal: bool, on_close: Callback<()> },
     Teach { step: Option<String>, lesson: Option<LessonFiles>, on_dialog: Callback<Dialog>, on_close: Callback<()> },
     Check { bundle: Rc<Bundle>, on_close: Callback<()> },
-    Capture { session: Session, on_close: Callback<()> },
     Actions { session: Session, scene: Rc<Scene> },
 }
 
@@ -48,12 +47,12 @@ impl Detail {
             Self::Rules { .. }
             | Self::State { .. }
             | Self::Timeline { .. }
+            | Self::Setup { .. }
             | Self::View { .. }
             | Self::Actions { .. } => None,
-            Self::Search { on_close, .. }
-            | Self::Teach { on_close, .. }
-            | Self::Check { on_close, .. }
-            | Self::Capture { on_close, .. } => Some(on_close.clone()),
+            Self::Search { on_close, .. } | Self::Teach { on_close, .. } | Self::Check { on_close, .. } => {
+                Some(on_close.clone())
+            }
         };
         let detail = self;
         part("details", on_demand!(details, detail: Detail => draw(detail)), on_close)
@@ -80,6 +79,9 @@ fn draw(detail: Detail) -> Html {
         Detail::Timeline { session, scene, axis, lists_picture, has_transport } => {
             timeline_pane(&session, &scene, &axis, lists_picture, has_transport)
         }
+        Detail::Setup { scenario, on_open, on_variant } => {
+            html! { <SetupPanel scenario={(*scenario).clone()} {on_open} {on_variant} /> }
+        }
         Detail::View { session, scene, axis } => {
             scene.view.as_ref().map(|view| open_view(&session, &scene, view, &axis)).unwrap_or_default()
         }
@@ -90,7 +92,6 @@ fn draw(detail: Detail) -> Html {
             html! { <TeachDialog {lesson} {step} {on_dialog} {on_close} /> }
         }
         Detail::Check { bundle, on_close } => html! { <CheckDialog {bundle} {on_close} /> },
-        Detail::Capture { session, on_close } => html! { <CaptureDialog {session} {on_close} /> },
         Detail::Actions { session, scene } => action_list(&session, &scene),
     }
 }

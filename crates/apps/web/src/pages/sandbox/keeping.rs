@@ -27,7 +27,7 @@ pub fn use_keeping(
     let moment =
         scene.map(|it| (say(&it.title), it.mutant.clone(), it.digest.clone(), it.clock.branch, it.clock.events));
     let (session, setter) = (session.clone(), is_lost.setter());
-    use_effect_with((moment, session.state.captions.clone()), move |(moment, captions)| {
+    use_effect_with((moment, session.state.captions.clone(), session.is_manual()), move |(moment, captions, _)| {
         let (Some((name, ..)), mut captions) = (moment.clone(), captions.clone()) else { return };
         spawn_local(async move {
             let Ok(json) = session.save().await else { return };
@@ -50,6 +50,7 @@ pub fn use_keeping(
             });
             if has_changed && !is_empty || keeper.has_saved() {
                 setter.set(!keeper.save(name, false, captions.add_to(json)));
+                keeper.show_mode(session.is_manual());
             }
             latest.replace(Some((run, captions)));
         });

@@ -1,20 +1,21 @@
 //! “Make a level” with the clock: a goal and verbs for the position that's shown, and the solver's verdict.
 
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 
 use futures_channel::oneshot;
 use gloo::timers::callback::Timeout;
 use quorum_board::format::Verbs;
 use quorum_kernel::Text;
 use quorum_lesson_core::{
-    BudgetItem, ToolRequest,
-    author::{Answer, Appraisal, Goal, Proposal, Request, Work},
+    BudgetItem,
+    author::{Appraisal, Goal, Proposal},
 };
 use quorum_scene_core::{Command, PropertyMode, PropertyView, Recording, Scene, i18n::say};
-use serde_json::{Value, json};
+use serde_json::Value;
 use web_sys::HtmlSelectElement;
 use yew::{
-    Callback, Event, Html, Properties, TargetCast, UseStateHandle, component, html, use_effect_with, use_force_update,
+    Callback, Event, Html, Properties, TargetCast, UseForceUpdateHandle, component, html, use_effect_with,
+    use_force_update, use_mut_ref,
 };
 
 use crate::{
@@ -54,9 +55,15 @@ const SITUATION: &str = "*";
 /// The position has to stand still for this long, so that a slider doesn't start a search at each event.
 const STILL_MS: u32 = 250;
 
-/// What the author has chosen. It outlasts the drawer.
-#[derive(Clone, Default, PartialEq)]
-pub struct LevelForm {
+thread_local! {
+    /// The form outlasts the drawer.
+    static FORM: RefCell<LevelForm> = RefCell::default();
+}
+
+/// What the author has chosen.
+#[derive(Clone, Default)]
+struct LevelForm {
+    protocol: String,
     /// The ID of a guarantee, or [`SITUATION`].
     goal: String,
     /// `None` until the author changes the suggested ones.
@@ -70,14 +77,27 @@ pub struct LevelForm {
 pub struct LevelMakerProps {
     pub session: Session,
     pub scene: Rc<Scene>,
-    pub form: UseStateHandle<LevelForm>,
+}
+
+/// Everything that one render needs.
+struct Maker<'a> {
+    session: &'a Session,
+    scene: &'a Scene,
+    form: &'a LevelForm,
+    redraw: &'a UseForceUpdateHandle,
 }
 
 #[component]
-pub fn LevelMaker(props: &LevelMakerProps) -> Html {
-    let LevelMakerProps { session, scene, form } = props;
+pub fn LevelMaker(LevelMakerProps { session, scene }: &LevelMakerProps) -> Html {
     let (language, redraw) = (use_translation().languages.spoken.code, use_force_update());
-    let (suggest, suggested) = (props.on(|form, goal| form.goal = goal), props.suggested_goal());
+    let form = FORM.with_borrow_mut(|form| {
+        if form.protocol != scene.protocol {
+            *form = LevelForm { protocol: scene.protocol.clone(), ..LevelForm::default() };
+        }
+        form.clone()
+    });
+    let maker = Maker { session, scene, form: &form, redraw: &redraw };
+    let (suggest, suggested) = (maker.on(|form, goal| form.goal = goal), maker.suggested_goal());
     use_effect_with(suggested, move |goal| goal.iter().for_each(|goal| suggest.emit(goal.clone())));
 
     let (is_situation, protocol, spoken) = (form.goal == SITUATION, scene.protocol.clone(), language.clone());
@@ -94,13 +114,13 @@ pub fn LevelMaker(props: &LevelMakerProps) -> Html {
         Ok(Some(Rc::new((Recording::parse(&json).map_err(|bad| bad.text())?, json))))
     });
     // The form keeps its shape while the next position is saved.
-    let last_run = yew::use_mut_ref(|| None);
+    let last_run = use_mut_ref(|| None);
     let run = if let Loaded::Ready(run) = &run { run.clone() } else { None };
     let shown_run = run.clone().or_else(|| last_run.take());
     last_run.replace(shown_run.clone());
     let shown_run = shown_run.as_deref().map(|(run, _)| run);
 
-    let (nodes, parts) = (Vec::from_iter(scene.nodes.iter().map(|node| node.id)), props.parts());
+    let (nodes, parts) = (Vec::from_iter(scene.nodes.iter().map(|node| node.id)), maker.parts());
     let goal = match (&vocabulary, guarantees(scene).find(|it| it.id == form.goal)) {
         (_, Some(it)) => Some((Goal::Break(it.id.clone()), t!("editor-goal-break", property = it.title.clone()))),
         (Loaded::Ready(Some(vocabulary)), None) if is_situation => {
@@ -115,7 +135,7 @@ pub fn LevelMaker(props: &LevelMakerProps) -> Html {
         goal,
         verbs: verbs.clone(),
     });
-    let appraisal = use_task(proposal.clone(), appraise(scene.clone(), proposal));
+    let appraisal = use_task(proposal.clone(), appraise(scene.protocol.clone(), proposal));
 
     let conditions = |vocabulary: &Option<Vocabulary>| {
         let (notes, protocol, redraw) = (session.search.notes.clone(), scene.protocol.clone(), redraw.clone());
@@ -131,18 +151,18 @@ pub fn LevelMaker(props: &LevelMakerProps) -> Html {
         offered: &VERBS,
         words: &verb_name,
         limits: |verb| if BudgetItem::of_verb(verb).is_some() { Limits::Always } else { Limits::Never },
-        on_change: props.on(|form, verbs| form.verbs = Some(verbs)),
+        on_change: maker.on(|form, verbs| form.verbs = Some(verbs)),
     };
     let result = |appraisal: &Option<Appraisal>| match (appraisal, &goal) {
-        (Some(appraisal), Some((_, words))) => props.result(appraisal, words, &language),
+        (Some(appraisal), Some((_, words))) => maker.result(appraisal, words, &language),
         _ if session.state.playing => html! { <p>{ t!("level-make-pause") }</p> },
         _ => Html::default(),
     };
     html! {
         <div class="level-maker">
             <p>{ t!("level-make-about") }</p>
-            <>{ shown_run.map(|run| props.start_list(run)) }</>
-            { props.goal_list() }
+            <>{ shown_run.map(|run| maker.start_list(run)) }</>
+            { maker.goal_list() }
             <>if is_situation { { when_loaded(&vocabulary, t!("search-loading"), conditions) } }</>
             <>if goal.is_some() { { budgets.draw() } }</>
             <div class="result" aria-live="polite">{ when_loaded(&appraisal, t!("level-searching"), result) }</div>
@@ -151,16 +171,12 @@ pub fn LevelMaker(props: &LevelMakerProps) -> Html {
 }
 
 /// Each search has a worker of its own, so that the next change can stop it.
-async fn appraise(scene: Rc<Scene>, proposal: Option<Proposal>) -> Result<Option<Appraisal>, Text> {
-    let Some(work) = proposal.map(Work::Appraise) else { return Ok(None) };
+async fn appraise(protocol: String, proposal: Option<Proposal>) -> Result<Option<Appraisal>, Text> {
+    let Some(proposal) = proposal else { return Ok(None) };
     let (sender, is_still) = oneshot::channel();
     let _timer = Timeout::new(STILL_MS, move || sender.send(()).unwrap_or(()));
     let _waited = is_still.await;
-    let request = Request { lesson: json!({ "scenario": *scene.scenario }), step: 0, predicates: Vec::new(), work };
-    match Tools::of(&scene.protocol).ask(&ToolRequest::Author(Box::new(request))).await? {
-        Answer::Appraisal(appraisal) => Ok(Some(appraisal)),
-        _ => Err(Text::new("problem-engine")),
-    }
+    Tools::of(&protocol).ask(&proposal).await.map(Some)
 }
 
 fn guarantees(scene: &Scene) -> impl Iterator<Item = &PropertyView> {
@@ -184,13 +200,12 @@ fn suggested_verbs(scene: &Scene, run: Option<&Recording>) -> Verbs {
     budgets
 }
 
-impl LevelMakerProps {
+impl Maker<'_> {
     fn on<T: 'static>(&self, change: fn(&mut LevelForm, T)) -> Callback<T> {
-        let form = self.form.clone();
+        let redraw = self.redraw.clone();
         Callback::from(move |value| {
-            let mut next = (*form).clone();
-            change(&mut next, value);
-            form.set(next);
+            FORM.with_borrow_mut(|form| change(form, value));
+            redraw.force_update();
         })
     }
 
@@ -207,7 +222,7 @@ impl LevelMakerProps {
     /// Until there is a goal: the guarantee that the author has broken, or else what they have asked for.
     fn suggested_goal(&self) -> Option<String> {
         let has_asked = self.session.search.notes.borrow().question.protocol == self.scene.protocol;
-        let broken = guarantees(&self.scene).find(|it| !it.holds).map(|it| it.id.clone());
+        let broken = guarantees(self.scene).find(|it| !it.holds).map(|it| it.id.clone());
         broken.or(has_asked.then(|| SITUATION.to_owned())).filter(|_| self.form.goal.is_empty())
     }
 
@@ -244,7 +259,7 @@ impl LevelMakerProps {
             <label class="field">{ t!("level-goal") }
                 <select name="goal" {onchange}>
                     { option("", t!("level-choose-goal")) }
-                    { for guarantees(&self.scene).map(breaking) }
+                    { for guarantees(self.scene).map(breaking) }
                     { option(SITUATION, t!("level-situation")) }
                 </select>
             </label>

@@ -11,22 +11,14 @@ mod selected;
 mod view;
 mod warm_up;
 
-use std::{rc::Rc, sync::Arc};
+use std::rc::Rc;
 
 use quorum_scene_core::{Command, Recording, Scenario, Scene, i18n::say};
-use yew::{
-    Callback, ContextProvider, Html, Properties, UseStateHandle, component, html, use_effect_with, use_memo,
-    use_state_eq,
-};
+use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
 
-use self::{
-    bar::SandboxBar,
-    frame::SandboxFrame,
-    keeping::use_keeping,
-    level::{LevelForm, LevelMaker},
-    warm_up::use_warm_up,
-};
+use self::{bar::SandboxBar, frame::SandboxFrame, keeping::use_keeping, level::LevelMaker, warm_up::use_warm_up};
 use super::{
+    details::Detail,
     panels::{dialog, fallback_link},
     review::{draw_code, use_review},
     screen::{Drawer, ScreenRoot, bar_between_scenes, open_tab, use_cards},
@@ -45,7 +37,7 @@ use crate::{
         use_inspected_node, use_keys, use_session,
     },
     t,
-    tools::setup::{SetupPanel, Variant, default_scenario},
+    tools::setup::{Variant, default_scenario},
     widgets::{Styled, replaced_toast, toast},
 };
 
@@ -111,7 +103,7 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
     let (opening, chosen, dispatch) = (session.clone(), variant.setter(), session.state.dispatcher());
     let on_open = use_stable(Callback::from(move |scenario: Scenario| opening.run_cluster(scenario)));
     let on_variant = use_stable(Callback::from(move |variant| chosen.set(Some(variant))));
-    let (pausing, level_form) = (session.clone(), use_state_eq(LevelForm::default));
+    let pausing = session.clone();
     let on_dialog = Callback::from(move |dialog: Dialog| {
         pausing.play(false);
         pausing.state.dispatch(AppAction::Open(Some(dialog).filter(|it| *it != Dialog::Level)));
@@ -134,10 +126,10 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
     };
     let setup = scene.as_ref().map(|scene| match code {
         Some(code) => draw_code(code),
-        None => setup_form(scene.scenario.clone(), on_open, on_variant),
+        None => Detail::Setup { scenario: scene.scenario.clone(), on_open, on_variant }.draw(),
     });
     // A learner's own servers have no goals.
-    let level = scene.clone().filter(|_| code.is_none()).map(|scene| level_maker(session.clone(), scene, level_form));
+    let level = scene.clone().filter(|_| code.is_none()).map(|scene| level_maker(session.clone(), scene));
     let on = |action: AppAction| {
         let dispatch = dispatch.clone();
         Callback::from(move |()| dispatch.dispatch(action.clone()))
@@ -161,16 +153,9 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
     }
 }
 
-fn setup_form(scenario: Arc<Scenario>, on_open: Callback<Scenario>, on_variant: Callback<Variant>) -> Html {
-    let code = on_demand!(forms, scenario: Arc<Scenario>, on_open: Callback<Scenario>, on_variant: Callback<Variant> => html! {
-        <SetupPanel scenario={(*scenario).clone()} {on_open} {on_variant} />
-    });
-    part("setup", code, None)
-}
-
-fn level_maker(session: Session, scene: Rc<Scene>, form: UseStateHandle<LevelForm>) -> Html {
-    let code = on_demand!(level, session: Session, scene: Rc<Scene>, form: UseStateHandle<LevelForm> => html! {
-        <LevelMaker {session} {scene} {form} />
+fn level_maker(session: Session, scene: Rc<Scene>) -> Html {
+    let code = on_demand!(level, session: Session, scene: Rc<Scene> => html! {
+        <LevelMaker {session} {scene} />
     });
     part("level", code, None)
 }

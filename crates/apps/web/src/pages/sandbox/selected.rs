@@ -1,17 +1,22 @@
 //! Everything that the reader can do to the selected card or letter. It takes the narrator's place.
 
+use std::rc::Rc;
+
 use quorum_kernel::NodeId;
 use quorum_scene_core::{Fate, FlightView, NodeStatus, NodeView, Scene, i18n::name};
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
 use super::{
-    super::screen::{Way, draw_way, on_message, on_node},
+    super::{
+        screen::{Way, draw_way, on_message, on_node},
+        waiting::part,
+    },
     moves::handovers,
-    view::{Sandbox, SandboxFrameProps},
+    view::{Opened, Sandbox, SandboxFrameProps},
 };
 use crate::{
-    platform::focus,
+    platform::{focus, on_demand::on_demand, query::Layout},
     run::{
         StageAction,
         controls::{in_hand, verb_label},
@@ -25,14 +30,37 @@ const NODE_VERBS: [&str; 11] =
     ["invoke", "crash", "restart", "isolate", "rejoin", "cross", "pause", "resume", "wipe", "fire", "clock"];
 const MESSAGE_VERBS: [&str; 3] = ["deliver", "duplicate", "delay"];
 
-/// A heading and what goes below it.
+enum Selected<'a> {
+    Card(&'a NodeView),
+    Letter(&'a FlightView),
+}
+
+fn selected(SandboxFrameProps { session, scene, .. }: &SandboxFrameProps) -> Option<Selected<'_>> {
+    Some(match session.state.selected.as_ref()? {
+        Selection::Node(id) => Selected::Card(scene.nodes.iter().find(|node| node.id == *id)?),
+        Selection::Message(id) => Selected::Letter(scene.flights.iter().find(|flight| flight.id == *id)?),
+    })
+}
+
+/// A heading, and the moves below it. Their code is downloaded at the first choice.
 pub fn draw(sandbox: &Sandbox<'_>) -> Option<(String, Html)> {
-    let SandboxFrameProps { session, scene, .. } = sandbox.props;
-    match session.state.selected.as_ref()? {
-        Selection::Node(id) => Some(of_card(sandbox, scene.nodes.iter().find(|node| node.id == *id)?)),
-        Selection::Message(id) => {
-            Some(of_letter(scene, scene.flights.iter().find(|flight| flight.id == *id)?, &act(sandbox, false)))
-        }
+    let heading = match selected(sandbox.props)? {
+        Selected::Card(node) if node.status == NodeStatus::Down => t!("ballot-down", node = node.id),
+        Selected::Card(node) => t!("node-summary", node = node.id, caption = node.caption.clone()),
+        Selected::Letter(flight) => t!("card-message", name = name(&flight.kind), from = flight.from, to = flight.to),
+    };
+    let (props, layout, opened) = (sandbox.props.clone(), sandbox.layout, sandbox.opened.clone());
+    let code = on_demand!(forms, props: SandboxFrameProps, layout: Layout, opened: Rc<Opened> => {
+        draw_moves(&Sandbox { props: &props, layout, opened })
+    });
+    Some((heading, part("selected", code, None)))
+}
+
+fn draw_moves(sandbox: &Sandbox<'_>) -> Html {
+    match selected(sandbox.props) {
+        Some(Selected::Card(node)) => of_card(sandbox, node),
+        Some(Selected::Letter(flight)) => of_letter(&sandbox.props.scene, flight, &act(sandbox, false)),
+        None => Html::default(),
     }
 }
 
@@ -55,7 +83,7 @@ fn buttons(verbs: &[&str], ways: &dyn Fn(&str) -> Vec<Way>, act: &Callback<Vec<S
     verbs.iter().flat_map(|verb| ways(verb).into_iter().map(|way| button(verb, way))).collect()
 }
 
-fn of_card(sandbox: &Sandbox<'_>, node: &NodeView) -> (String, Html) {
+fn of_card(sandbox: &Sandbox<'_>, node: &NodeView) -> Html {
     let (id, session, scene) = (node.id, sandbox.props.session.clone(), &sandbox.props.scene);
     let act = &act(sandbox, false);
     let links = scene.links.iter().filter(|link| link.a == id || link.b == id);
@@ -66,7 +94,7 @@ fn of_card(sandbox: &Sandbox<'_>, node: &NodeView) -> (String, Html) {
         of_link(link).into_iter().map(|action| option(if link.a == id { link.b } else { link.a }, action))
     });
     let onchange = act.reform(|event: Event| vec![event.target_unchecked_into::<HtmlSelectElement>().value()]);
-    let content = html! {
+    html! {
         <div class="way-list" role="group" aria-label={t!("acts-on", node = id)}>
             <>{ hand_over(sandbox, id) }</>
             <>{ buttons(&NODE_VERBS, &|verb| on_node(scene, verb, node), act) }</>
@@ -76,10 +104,6 @@ fn of_card(sandbox: &Sandbox<'_>, node: &NodeView) -> (String, Html) {
             </select>
             <button data-action="show-state" onclick={move |_| session.show_node(id)}>{ t!("sandbox-show-state") }</button>
         </div>
-    };
-    match node.status {
-        NodeStatus::Down => (t!("ballot-down", node = id), content),
-        _ => (t!("node-summary", node = id, caption = node.caption.clone()), content),
     }
 }
 
@@ -101,10 +125,10 @@ fn hand_over(sandbox: &Sandbox<'_>, server: NodeId) -> Option<Html> {
     })
 }
 
-fn of_letter(scene: &Scene, flight: &FlightView, act: &Callback<Vec<String>>) -> (String, Html) {
+fn of_letter(scene: &Scene, flight: &FlightView, act: &Callback<Vec<String>>) -> Html {
     let fields: Vec<String> = flight.fields.iter().map(|it| format!("{}: {}", it.name, field_text(it))).collect();
     let can_move = in_hand(scene, Some(&Selection::Message(flight.id.clone()))).is_some();
-    let content = html! {
+    html! {
         <>
             if !fields.is_empty() { <p class="fields"><code>{ fields.join(", ") }</code></p> }
             if let Fate::Lost { why, .. } = &flight.fate { <p>{ t!("stage-lost-why", why = why.clone()) }</p> }
@@ -112,6 +136,5 @@ fn of_letter(scene: &Scene, flight: &FlightView, act: &Callback<Vec<String>>) ->
                 <div class="way-list" role="group" aria-label={t!("moves")}>{ buttons(&MESSAGE_VERBS, &|verb| on_message(scene, verb, flight), act) }</div>
             }
         </>
-    };
-    (t!("card-message", name = name(&flight.kind), from = flight.from, to = flight.to), content)
+    }
 }

@@ -10,7 +10,7 @@ use crate::{
     run::{Session, playback::Clip, state::AppAction},
 };
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct SandboxFrameProps {
     pub session: Session,
     pub scene: Rc<Scene>,

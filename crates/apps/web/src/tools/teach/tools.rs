@@ -9,8 +9,8 @@ use std::{
 use futures_channel::oneshot;
 use gloo::timers::callback::Timeout;
 use quorum_kernel::{Program, Text};
-use quorum_lesson_core::{GRADING_MS_MAX, ToolRequest};
-use serde::de::DeserializeOwned;
+use quorum_lesson_core::GRADING_MS_MAX;
+use serde::{Serialize, de::DeserializeOwned};
 use wasm_bindgen::JsValue;
 
 use crate::{platform::worker::Worker, run::engine};
@@ -27,24 +27,28 @@ impl Tools {
         Self { protocol: protocol.to_owned(), worker: None, waiting: Rc::default() }
     }
 
-    pub async fn ask<T: DeserializeOwned>(&mut self, request: &ToolRequest) -> Result<T, Text> {
+    /// `request` is a [`ToolRequest`](quorum_lesson_core::ToolRequest), or a proposal for a level.
+    pub async fn ask<T: DeserializeOwned>(&mut self, request: &impl Serialize) -> Result<T, Text> {
         // One student's code must not block the whole class. Without an answer, the worker is stopped.
         let (waiting, is_late) = (self.waiting.clone(), Rc::new(Cell::new(false)));
         let late = is_late.clone();
         let _deadline = (self.protocol == Program::PROTOCOL)
             .then(|| Timeout::new(GRADING_MS_MAX, move || late.set(waiting.take().is_some())));
-        let answer = self.send(request).await.and_then(|json| serde_json::from_str(&json).ok());
+        let answer = self
+            .send(serde_json::to_string(request).unwrap_or_default())
+            .await
+            .and_then(|json| serde_json::from_str(&json).ok());
         answer.unwrap_or_else(|| {
             Err(if is_late.get() { Text::new("node-too-slow") } else { Text::new("teach-no-worker") })
         })
     }
 
-    async fn send(&mut self, request: &ToolRequest) -> Option<String> {
+    async fn send(&mut self, request: String) -> Option<String> {
         let worker = match self.worker.take() {
             Some(worker) => worker,
             None => self.load().await?,
         };
-        worker.send(&serde_json::to_string(request).ok()?);
+        worker.send(&request);
         let answer = self.next_message().await?;
         self.worker = Some(worker);
         Some(answer)
