@@ -146,8 +146,9 @@ sandbox-cut-off-leader = 被隔离，自认领导者
 sandbox-try = 试试看
 sandbox-press-play = 按“播放”观看，也可以单步查看。
 sandbox-try-leader = 想弄丢一次写入：先发出写入，按“单步”直到领导者收到它。隔离领导者，按“播放”，稍后再让它重新连上。
+sandbox-back = 上一步
 sandbox-tip = 选中一张卡片或一封信，还有更多操作。
-sandbox-try-by-hand = 点一封信就能送达它，也可以丢弃它。你不操作，就什么都不会发生。
+sandbox-try-by-hand = 点一封信就能送达它，点一张卡片还有更多操作。你不操作，就什么都不会发生。
 sandbox-holds = 所有保证都成立
 sandbox-broken = 你攻破了“{ $property }”
 sandbox-write = 写入 { $key } = { $value }
@@ -2415,14 +2416,17 @@ level-make-unknown = 搜索在看过 { $max } 个局面后停止了，没有得�
 level-make-no-move = 只要等着，目标就会自己达成。请从更早的一步开始，或者换一个目标。
 level-make-no-win = 无法获胜：检查器已经在时间每次停下时试过这些操作。你可以允许更多操作，或者在“规则”里选一个有缺陷的变体。
 level-make-too-large = { $count ->
-        [0] 搜索停止了，没有得出答案。
-       *[other] { $count } 步以内无法获胜，之后搜索就停止了。
-    }请移除一种操作、从更靠后的一步开始，或者自己先赢一次再退回起点。
+        [0] 走法太多，搜索不完。
+       *[other] { $count } 步以内无法获胜，而更长的走法太多，搜索不完。
+    }请换一些操作或减少操作，或者从更靠后的一步开始。也可以自己先赢一次，再选择起点。
 level-make-unproved = 搜索没能试遍所有走法，也许还有更短的。
+level-make-with-clock = 从当前局面制作一个关卡。如果检查器能赢，你就会得到一个可以分享的链接。
 level-make-pause = 请在关卡开始的地方暂停。
 level-start-here = 棋盘上的局面
 level-situation = 描述一种情形…
 level-way = 查看一种获胜的走法
+level-way-after = 在“{ $delivery }”之后，{ $action }
+level-usual-story = 为每一步找到合适的时机。
 level-tab = 关卡
 level-add-solution = 把获胜的走法加入运行
 level-goal-words = 学习者看到的目标

@@ -93,7 +93,7 @@ fn a_run_with_the_clock_becomes_a_level_that_others_can_win() {
         page.see("[data-verdict=impossible]");
 
         page.click("[data-tab=rules]");
-        page.click(".rules summary");
+        page.click("details:has([data-variant=forgets-calls]) summary");
         page.click("[data-variant=forgets-calls]");
         sandbox::press(page, "[data-move=request]");
         page.click("[data-tab=level]");

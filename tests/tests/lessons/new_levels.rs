@@ -77,6 +77,21 @@ fn a_level_that_is_no_level_says_why() {
 }
 
 #[test]
+fn without_a_move_on_letters_time_waits_at_few_of_them_and_the_way_says_when() {
+    let bank = json!({ "protocol": "three-phase-commit", "servers": 4, "clients": 1, "seed": "1" });
+    let run = run_of([open(&bank), act("invoke c1 transfer A B 30")]);
+    let level = |verbs| {
+        let appraisal = appraise(&run, Goal::Break("agreement".to_owned()), verbs);
+        let Appraisal::Winnable { way, .. } = appraisal.clone() else { panic!("{appraisal:?}") };
+        (won(&run, appraisal)["puzzle"]["hold"].as_array().map_or(0, Vec::len), way)
+    };
+    let (held, way) = level(&[("isolate", Some(1))]);
+    let [(action, Some(after))] = &way[..] else { panic!("{way:?}") };
+    assert!(held <= 1 && action.starts_with("isolate n") && after.starts_with("deliver "), "{held} {way:?}");
+    assert!(level(&[("isolate", Some(1)), ("drop", Some(1))]).0 > 4);
+}
+
+#[test]
 fn a_level_keeps_its_cluster_in_a_lesson_with_another_one() {
     let run = run_of([open(&shop()), act("invoke c1 buy")]);
     let mut other = shop();

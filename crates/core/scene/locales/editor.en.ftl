@@ -260,15 +260,18 @@ level-make-unknown = The search has stopped after { $max } positions, without an
 level-make-no-move = The goal comes true by itself if you just wait. Start earlier, or choose another goal.
 level-make-no-win = It can’t be won: the checker has tried these moves at every moment at which time waits. Allow more moves, or choose a buggy variant under “Rules”.
 level-make-too-large = { $count ->
-        [0] The search has stopped without an answer.
-        [one] No single move wins, and then the search has stopped.
-       *[other] Up to { $count } moves don’t win, and then the search has stopped.
-    } Remove a move, start later, or win once yourself and go back to the start.
+        [0] There’s too much to search.
+        [one] No single move wins, and there are too many longer ways to search.
+       *[other] No way with up to { $count } moves wins, and there are too many longer ones to search.
+    } Allow other moves or fewer, or start later. Or win once yourself, and then choose the start.
 level-make-unproved = The search couldn’t try everything, so there may be a shorter win.
+level-make-with-clock = Make a level that starts at this position. If the checker can win it, you get a link for others.
 level-make-pause = Pause where the level should start.
 level-start-here = At the position on the board
 level-situation = Describe a situation…
 level-way = Show a winning way
+level-way-after = { $action }, after “{ $delivery }”
+level-usual-story = Find the right moment for each move.
 level-tab = Level
 level-add-solution = Add the winning moves to the run
 level-goal-words = The goal, as learners read it

@@ -50,8 +50,9 @@ sandbox-lost = { $node } has lost “{ $item }”, but every guarantee holds
 sandbox-try = Try this
 sandbox-press-play = Press Play to watch it, or go through it step by step.
 sandbox-try-leader = To lose a write, send one and press Step until the leader has it. Isolate the leader, press Play, and later reconnect it.
+sandbox-back = Back
 sandbox-tip = Choose a card or a letter to get more moves.
-sandbox-try-by-hand = Tap a letter to deliver it, or drop it. Nothing happens until you make a move.
+sandbox-try-by-hand = Tap a letter to deliver it, or a card for more moves. Nothing happens until you make one.
 sandbox-holds = Every guarantee holds
 sandbox-broken = You broke “{ $property }”
 sandbox-write = Write { $key } = { $value }

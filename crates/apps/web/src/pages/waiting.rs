@@ -19,6 +19,11 @@ pub fn part(key: &str, code: OnDemand, on_close: Option<Callback<()>>) -> Html {
     html! { <Styled {key} file="details.css"><Waiting {code} role={on_close.map_or(Role::Pane, Role::Dialog)} /></Styled> }
 }
 
+/// Draws something that needs no styles of its own. Once its code is here, it appears without a delay.
+pub fn plain_part(code: OnDemand) -> Html {
+    html! { <Waiting {code} role={Role::Pane} /> }
+}
+
 #[derive(Clone, PartialEq)]
 enum Role {
     Page,

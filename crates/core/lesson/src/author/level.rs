@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::{
     Author, Goal, fields, no_run,
     puzzle::{buttons, paces},
-    tape::Tape,
+    tape::{Action, Tape},
 };
 use crate::{
     any_protocol::AnyProtocol,
@@ -25,6 +25,7 @@ use crate::{
 /// The `patience-ms` and `delay-ms` of the puzzles that are searched. The first has time for slow harm, and the second has
 /// more moments for a move.
 const PACES_MS: [(u32, u32); 2] = [(1_000, 250), (200, 50)];
+const MESSAGE_VERBS: [&str; 4] = ["drop", "duplicate", "delay", "deliver"];
 
 /// The position, the goal and the verbs of a level.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,6 +53,8 @@ pub enum Appraisal {
     Winnable {
         /// The step for `steps`, with its solution and `par`.
         step: Value,
+        /// The labels of the solution's actions. Each has that of the last delivery since the action before, if there is one.
+        way: Vec<(String, Option<String>)>,
         /// How often random play wins, in percent.
         random_percent: u32,
     },
@@ -98,17 +101,26 @@ impl Author<'_> {
             return Ok(Appraisal::NeedsNoMove);
         }
         // The author's own moves can be more than a search gets to.
-        let with_own = |pace| self.settle_puzzle(self.with_actions(step_with(pace), tape, &own)?).ok();
-        if let Some(step) = paces(tape, &own).into_iter().find_map(with_own) {
+        let paced_for = |run: &Tape, actions: &[Action]| {
+            let attempt = |pace| self.settle_puzzle(self.with_actions(step_with(pace), run, actions)?).ok();
+            paces(run, actions).into_iter().find_map(attempt)
+        };
+        if let Some(step) = paced_for(tape, &own) {
             return self.winnable(step);
         }
+        let acts_on_messages = MESSAGE_VERBS.iter().any(|verb| proposal.verbs.contains_key(*verb));
         let mut tried = None;
         for step in open_steps {
             let moves = match ways::shortest(&mut self.board(&step).ok_or_else(no_run)?) {
                 Shortest::Way(way) => {
                     let names = Vec::from_iter(way.into_iter().map(|one| one.name));
                     match self.with_solution(step, &names, 0) {
-                        Some(step) => return self.winnable(step),
+                        Some(step) if acts_on_messages => return self.winnable(step),
+                        // It's tedious to wait at every message if nothing can be done to it.
+                        Some(step) => {
+                            let win = self.solution_of(&step)?;
+                            return self.winnable(paced_for(&win, &win.actions_after(win.start)).unwrap_or(step));
+                        }
                         None => names.len().saturating_sub(1) as u32,
                     }
                 }
@@ -120,16 +132,34 @@ impl Author<'_> {
         Ok(tried.map_or(Appraisal::Impossible, Appraisal::Unknown))
     }
 
+    fn solution_of(&self, step: &Value) -> Result<Tape, Text> {
+        Tape::of_step(self.protocol, &self.lesson_of(&[step])?, 0)
+    }
+
     fn winnable(&self, mut step: Value) -> Result<Appraisal, Text> {
         let mut board = self.board(&step).ok_or_else(no_run)?;
         let par = board.solution.len() as u32;
         let (wins, tries) = blind::play_at_random(&mut board, par);
+        let way = way(&self.solution_of(&step)?);
         // With these, the step fits every lesson that has the same settings.
         let Scenario { servers, clients, seed, mutant, .. } = board.history().run().scenario();
         fields(&mut step)["cluster"] =
             json!({ "servers": servers, "clients": clients, "seed": seed.to_string(), "mutant": mutant });
-        Ok(Appraisal::Winnable { step, random_percent: (100 * wins).div_ceil(tries) })
+        Ok(Appraisal::Winnable { step, way, random_percent: (100 * wins).div_ceil(tries) })
     }
+}
+
+/// See [`Appraisal::Winnable`]. An action on a message needs no other moment.
+fn way(win: &Tape) -> Vec<(String, Option<String>)> {
+    let (mut way, mut delivered) = (Vec::new(), None);
+    for (Action { label, .. }, is_manual) in win.events().skip(win.start.0 as usize) {
+        if is_manual {
+            way.push((label.as_str().to_owned(), delivered.take().filter(|_| label.message().is_none())));
+        } else if label.verb() == "deliver" {
+            delivered = Some(label.as_str().to_owned());
+        }
+    }
+    way
 }
 
 /// The `controls` and the `budget` for these verbs.

@@ -1,4 +1,4 @@
-//! Removes the comments from styles and scripts, which every visitor would otherwise download.
+//! Removes the comments from styles, scripts and translations, which every visitor would otherwise download.
 
 /// Also removes the spaces around punctuation. That's only safe while no string has such punctuation.
 pub fn out_of_css(css: &str) -> String {
@@ -9,6 +9,11 @@ pub fn out_of_css(css: &str) -> String {
     let code = parts.fold(first.to_owned(), |kept, part| kept + part.split_once("*/").map_or("", |(_, after)| after));
     let line = Vec::from_iter(code.split_ascii_whitespace()).join(" ");
     SHORTER.iter().fold(line, |line, (long, short)| line.replace(long, short))
+}
+
+/// In Fluent, a line of text that starts with `#` has to be indented.
+pub fn out_of_catalog(catalog: &str) -> String {
+    catalog.split_inclusive('\n').filter(|line| !line.starts_with('#')).collect()
 }
 
 /// Removes comments that begin a line, and the indentation. That's only safe while no string of several lines has a line
@@ -58,6 +63,11 @@ fn without_spaces(code: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_catalog_keeps_text_that_looks_like_a_comment() {
+        assert_eq!(super::out_of_catalog("# Ranks\nfirst =\n    # 1\n## More\n"), "first =\n    # 1\n");
+    }
+
     #[test]
     fn a_style_sheet_keeps_the_spaces_that_mean_something() {
         let css = "/* one */\n@media (width: 1px) {\n  a :is(b, i) { top: calc(1px + 2%); margin: 0 auto; }\n}\n";

@@ -19,7 +19,8 @@ impl Files {
     /// Appends the protocols' text to each language's catalog.
     pub fn complete_translations(&mut self, root: &Path) -> Result<()> {
         for language in self.translations() {
-            self.add(format!("locales/{language}.ftl"), quorum_families::catalog(root, &language)?);
+            let catalog = quorum_families::catalog(root, &language)?;
+            self.add(format!("locales/{language}.ftl"), super::comments::out_of_catalog(&catalog));
         }
         Ok(())
     }

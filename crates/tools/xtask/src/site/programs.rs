@@ -44,9 +44,10 @@ const SLOW_PASSES: [&str; 19] = [
 ];
 
 /// The small program that reads files, and the largest ones of each kind.
-const ALSO_SHRUNK: [&str; 7] = [
+const ALSO_SHRUNK: [&str; 8] = [
     "engine-files",
     "engine-node",
+    "engine-traffic",
     "engine-board-raft",
     "engine-search-zab",
     "engine-search-etcd",

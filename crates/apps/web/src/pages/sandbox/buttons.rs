@@ -72,7 +72,7 @@ impl Sandbox<'_> {
         let (action, _, words, press) = main;
         html! {
             <>
-                { beside(("back", "undo", t!("screen-read-back"), back)) }
+                { beside(("back", "undo", t!("sandbox-back"), back)) }
                 <button data-main={action} aria-disabled={press.is_none().then_some("true")} onclick={press.map(on_single_click)}>{ words }</button>
                 { beside(side) }
             </>

@@ -70,7 +70,7 @@ struct LevelForm {
     verbs: Option<Verbs>,
     /// `None` until the author changes the suggested words.
     goal_words: Option<String>,
-    story: String,
+    story: Option<String>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -160,7 +160,7 @@ pub fn LevelMaker(LevelMakerProps { session, scene }: &LevelMakerProps) -> Html 
     };
     html! {
         <div class="level-maker">
-            <p>{ t!("level-make-about") }</p>
+            <p>{ t!("level-make-with-clock") }</p>
             <>{ shown_run.map(|run| maker.start_list(run)) }</>
             { maker.goal_list() }
             <>if is_situation { { when_loaded(&vocabulary, t!("search-loading"), conditions) } }</>
@@ -267,19 +267,22 @@ impl Maker<'_> {
     }
 
     fn result(&self, appraisal: &Appraisal, goal: &str, language: &str) -> Html {
-        let (step, random_percent) = match appraisal {
+        let (step, way, random_percent) = match appraisal {
             Appraisal::AlreadyTrue => return verdict("already", t!("level-make-already")),
             Appraisal::NeedsNoMove => return verdict("no-move", t!("level-make-no-move")),
             Appraisal::Impossible => return verdict("impossible", t!("level-make-no-win")),
             Appraisal::Unknown(moves) => return verdict("unknown", t!("level-make-too-large", count = *moves)),
-            Appraisal::Winnable { step, random_percent } => (step, *random_percent),
+            Appraisal::Winnable { step, way, random_percent } => (step, way, *random_percent),
         };
         let fields = step.get("break").unwrap_or(&step["reach"]);
-        let acts = fields["solution"].as_array().into_iter().flatten().filter_map(|one| one["act"].as_str());
-        let way = Vec::from_iter(acts.map(|label| html! { <li>{ action_words(label) }</li> }));
+        let words = |(action, after): &(String, Option<String>)| match after {
+            Some(delivery) => t!("level-way-after", action = action_words(action), delivery = action_words(delivery)),
+            None => action_words(action),
+        };
+        let way = Vec::from_iter(way.iter().map(|one| html! { <li>{ words(one) }</li> }));
         let text = LevelText {
             title: say(&self.scene.title),
-            story: self.form.story.clone(),
+            story: self.form.story.clone().unwrap_or_else(|| t!("level-usual-story")),
             goal: self.form.goal_words.clone().unwrap_or_else(|| goal.to_owned()),
         };
         let new = Rc::new(NewLevel::with_clock(&self.scene.scenario, step.clone(), text, language));
@@ -288,7 +291,7 @@ impl Maker<'_> {
                 { verdict("winnable", t!("level-make-par", count = way.len(), percent = random_percent)) }
                 if fields["puzzle"]["par-unproved"] == Value::Bool(true) { <p>{ t!("level-make-unproved") }</p> }
                 <details><summary>{ t!("level-way") }</summary><ol class="way">{ for way }</ol></details>
-                <Sharing {new} on_goal={self.on(|form, words| form.goal_words = Some(words))} on_story={self.on(|form, story| form.story = story)} />
+                <Sharing {new} on_goal={self.on(|form, words| form.goal_words = Some(words))} on_story={self.on(|form, story| form.story = Some(story))} />
             </>
         }
     }

@@ -10,7 +10,7 @@ use yew::{Callback, Event, Html, TargetCast, html};
 use super::{
     super::{
         screen::{Way, draw_way, on_message, on_node},
-        waiting::part,
+        waiting::plain_part,
     },
     moves::handovers,
     view::{Opened, Sandbox, SandboxFrameProps},
@@ -53,7 +53,7 @@ pub fn draw(sandbox: &Sandbox<'_>) -> Option<(String, Html)> {
     let code = on_demand!(forms, props: SandboxFrameProps, layout: Layout, opened: Rc<Opened> => {
         draw_moves(&Sandbox { props: &props, layout, opened })
     });
-    Some((heading, part("selected", code, None)))
+    Some((heading, plain_part(code)))
 }
 
 fn draw_moves(sandbox: &Sandbox<'_>) -> Html {
