@@ -1,8 +1,8 @@
 //! A family's program that searches for violations, checks lessons and grades hand-ins.
 //!
 //! Like an engine, it first sends [`WorkerMessage::Ready`]. It then receives [`SearchRequest`]s, [`ToolRequest`]s and proposals
-//! for levels, and answers in JSON. Before a search's first [`SearchReply`], it sends its scope. It searches in slices and handles messages between them, so a search can be paused. To cancel a
-//! search, the page terminates the worker.
+//! for levels, and answers in JSON. Before a search's first [`SearchReply`], it sends its scope. It searches in slices and
+//! handles messages between them, so a search can be paused. To cancel a search, the page terminates the worker.
 
 use std::{cell::RefCell, rc::Rc};
 

@@ -46,7 +46,7 @@ pub fn dialog(
 
 fn share_dialog(session: Session, lesson: Option<LessonFiles>, on_close: Callback<()>) -> Html {
     let close = on_close.clone();
-    let code = on_demand!(forms, session: Session, lesson: Option<LessonFiles>, on_close: Callback<()> => html! {
+    let code = on_demand!(sandbox, session: Session, lesson: Option<LessonFiles>, on_close: Callback<()> => html! {
         <Share {session} {lesson} {on_close} />
     });
     part("share", code, Some(close))
@@ -61,7 +61,7 @@ fn capture_dialog(session: Session, on_close: Callback<()>) -> Html {
 
 pub fn runs_dialog(on_close: Callback<()>) -> Html {
     let close = on_close.clone();
-    part("runs", on_demand!(forms, on_close: Callback<()> => html! { <RunsDialog {on_close} /> }), Some(close))
+    part("runs", on_demand!(sandbox, on_close: Callback<()> => html! { <RunsDialog {on_close} /> }), Some(close))
 }
 
 /// A link to the lesson or the sandbox, for when the run can't be opened.

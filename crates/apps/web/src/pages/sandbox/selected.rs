@@ -50,7 +50,7 @@ pub fn draw(sandbox: &Sandbox<'_>) -> Option<(String, Html)> {
         Selected::Letter(flight) => t!("card-message", name = name(&flight.kind), from = flight.from, to = flight.to),
     };
     let (props, layout, opened) = (sandbox.props.clone(), sandbox.layout, sandbox.opened.clone());
-    let code = on_demand!(forms, props: SandboxFrameProps, layout: Layout, opened: Rc<Opened> => {
+    let code = on_demand!(sandbox, props: SandboxFrameProps, layout: Layout, opened: Rc<Opened> => {
         draw_moves(&Sandbox { props: &props, layout, opened })
     });
     Some((heading, plain_part(code)))

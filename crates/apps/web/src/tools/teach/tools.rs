@@ -34,21 +34,19 @@ impl Tools {
         let late = is_late.clone();
         let _deadline = (self.protocol == Program::PROTOCOL)
             .then(|| Timeout::new(GRADING_MS_MAX, move || late.set(waiting.take().is_some())));
-        let answer = self
-            .send(serde_json::to_string(request).unwrap_or_default())
-            .await
-            .and_then(|json| serde_json::from_str(&json).ok());
+        let request = serde_json::to_string(request).unwrap_or_default();
+        let answer = self.send(&request).await.and_then(|json| serde_json::from_str(&json).ok());
         answer.unwrap_or_else(|| {
             Err(if is_late.get() { Text::new("node-too-slow") } else { Text::new("teach-no-worker") })
         })
     }
 
-    async fn send(&mut self, request: String) -> Option<String> {
+    async fn send(&mut self, request: &str) -> Option<String> {
         let worker = match self.worker.take() {
             Some(worker) => worker,
             None => self.load().await?,
         };
-        worker.send(&request);
+        worker.send(request);
         let answer = self.next_message().await?;
         self.worker = Some(worker);
         Some(answer)
