@@ -78,6 +78,7 @@ fn a_link_opens_the_same_moment_and_branch_in_a_fresh_profile() {
         fork_a_run(page);
         state = Some(RunState::of(page));
         page.click("[data-action=share]");
+        page.see("dialog [name=link]");
         page.must_be_accessible("the share dialog");
         page.must_fit("the share dialog");
         page.press("Escape");
