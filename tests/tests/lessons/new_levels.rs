@@ -92,6 +92,16 @@ fn without_a_move_on_letters_time_waits_at_few_of_them_and_the_way_says_when() {
 }
 
 #[test]
+fn the_way_names_no_heartbeat() {
+    let lock = json!({ "protocol": "zookeeper", "servers": 4, "clients": 2, "seed": "1", "mutant": "retries-create" });
+    let run = run_of([open(&lock), Command::Advance { to_us: 900_000 }]);
+    let appraisal = appraise(&run, Goal::Break("one-place".to_owned()), &[("invoke", Some(1)), ("crash", Some(1))]);
+    let Appraisal::Winnable { way, .. } = appraisal else { panic!("{appraisal:?}") };
+    let after = way.last().and_then(|(_, after)| after.as_deref()).expect("the crash follows a delivery");
+    assert!(!after.contains("Ping") && !after.contains("Pong"), "{way:?}");
+}
+
+#[test]
 fn a_level_keeps_its_cluster_in_a_lesson_with_another_one() {
     let run = run_of([open(&shop()), act("invoke c1 buy")]);
     let mut other = shop();

@@ -263,7 +263,7 @@ level-make-too-large = { $count ->
         [0] There’s too much to search.
         [one] No single move wins, and there are too many longer ways to search.
        *[other] No way with up to { $count } moves wins, and there are too many longer ones to search.
-    } Allow other moves or fewer, or start later. Or win once yourself, and then choose the start.
+    } Choose a buggy variant under “Rules”, allow other moves or fewer, or start later. Or win once yourself, and then choose the start.
 level-make-unproved = The search couldn’t try everything, so there may be a shorter win.
 level-make-with-clock = Make a level that starts at this position. If the checker can win it, you get a link for others.
 level-make-pause = Pause where the level should start.

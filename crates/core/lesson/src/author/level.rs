@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::{
     Author, Goal, fields, no_run,
     puzzle::{buttons, paces},
-    tape::{Action, Tape},
+    tape::{Action, Tape, kind},
 };
 use crate::{
     any_protocol::AnyProtocol,
@@ -54,6 +54,7 @@ pub enum Appraisal {
         /// The step for `steps`, with its solution and `par`.
         step: Value,
         /// The labels of the solution's actions. Each has that of the last delivery since the action before, if there is one.
+        /// Heartbeats don't count.
         way: Vec<(String, Option<String>)>,
         /// How often random play wins, in percent.
         random_percent: u32,
@@ -151,11 +152,11 @@ impl Author<'_> {
 
 /// See [`Appraisal::Winnable`]. An action on a message needs no other moment.
 fn way(win: &Tape) -> Vec<(String, Option<String>)> {
-    let (mut way, mut delivered) = (Vec::new(), None);
+    let (mut way, mut delivered, eventful) = (Vec::new(), None, win.eventful_kinds());
     for (Action { label, .. }, is_manual) in win.events().skip(win.start.0 as usize) {
         if is_manual {
             way.push((label.as_str().to_owned(), delivered.take().filter(|_| label.message().is_none())));
-        } else if label.verb() == "deliver" {
+        } else if label.verb() == "deliver" && kind(&label).is_some_and(|kind| eventful.contains(&&*kind)) {
             delivered = Some(label.as_str().to_owned());
         }
     }
