@@ -1,5 +1,5 @@
 //! Lists the files of the site's lessons and their earlier editions, for `src/lesson_source.rs`. Students install this
-//! program, so it only gets their copy of each lab.
+//! program, so it only gets their copy of each lesson that has solutions or answers.
 
 use std::{
     env, fs, io,
@@ -18,11 +18,11 @@ fn main() -> io::Result<()> {
         table += &format!("({name:?}, &{files:?}),\n");
     };
     for folder in entries(lessons)?.iter().filter(|folder| folder.join("lesson.json").is_file()) {
-        let (json, is_lab) = built_in(&folder.join("lesson.json"))?;
+        let (json, is_copy) = built_in(&folder.join("lesson.json"))?;
         let mut files = vec![("lesson.json".to_owned(), json)];
         for file in entries(folder)?.iter().filter(|file| has_ending(file, "md")) {
             let (name, text) = (file.file_name().unwrap_or_default().to_string_lossy(), fs::read_to_string(file)?);
-            files.push((name.into_owned(), if is_lab { without_comments(&text) } else { text }));
+            files.push((name.into_owned(), if is_copy { without_comments(&text) } else { text }));
         }
         add(folder, files);
     }
@@ -34,10 +34,11 @@ fn main() -> io::Result<()> {
     fs::write(Path::new(&env::var_os("OUT_DIR").expect("cargo sets it")).join("lessons.rs"), format!("&[{table}]"))
 }
 
-/// A lesson's JSON, and whether it's a lab. A lab has its starting code inside.
+/// A lesson's JSON, and whether it's a copy for students. A lab has its starting code inside.
 fn built_in(file: &Path) -> io::Result<(String, bool)> {
     let json = fs::read_to_string(file)?;
-    if !json.contains("\"write\"") || Lesson::parse_outline(&json).is_ok_and(|lesson| !lesson.runs_programs()) {
+    // A game has no moves that win, and only a problem set's answers earn points.
+    if Lesson::parse_outline(&json).is_ok_and(|lesson| lesson.is_game() && !lesson.has_student_seeds()) {
         return Ok((json, false));
     }
     let mut bundle = Bundle::new(json);

@@ -119,6 +119,20 @@ fn only_the_students_own_right_answer_earns_the_point() {
 }
 
 #[test]
+fn a_graded_turn_looks_the_same_after_every_answer() {
+    let mut learner = Learner::open("one", rpc_lesson(with(second_call(), "graded", true.into())));
+    let (turn, event) = (learner.task().0.clone(), learner.scene.clock.event);
+    for answer in &turn.answers {
+        assert_eq!(learner.answer(answer), None);
+        let (lesson, now) = (learner.scene.lesson.as_ref().expect("it's open"), learner.scene.clock.event);
+        assert!(matches!(&lesson.task, TaskView::Turn { is_secret: true, chosen: Some(id), .. } if *id == answer.id));
+        assert_eq!((lesson.steps[0].done, lesson.steps[0].right, now), (true, None, event));
+    }
+    learner.ask(Command::Demonstrate);
+    assert!(learner.task().1, "a lecturer can show the answer");
+}
+
+#[test]
 fn the_check_says_what_is_wrong_with_a_turn() {
     let vote = json!({"turn": {"id": "t", "start": [], "on": "deliver *>* RequestVote"}});
     for (field, value, expected) in [

@@ -11,8 +11,7 @@ use quorum_scene::i18n::{Entry, entries, languages, say};
 
 use crate::{Outcome, sources};
 
-const UNKNOWN_MESSAGE: &str = "English has no such message, so the page doesn’t use it. If it was renamed, its new ID is \
-    among the untranslated ones below. Otherwise, remove it";
+const UNKNOWN_MESSAGE: &str = "English has no such message, so the page doesn’t use it. Correct its ID, or remove it";
 
 /// Prints all English texts as one file, as the start of a translation.
 pub fn print() -> Outcome {

@@ -9,7 +9,7 @@ fn quorum(folder: impl AsRef<Path>, args: &str, code: i32) -> String {
 #[test]
 fn a_built_in_lesson_is_the_same_as_its_folder() {
     let empty = tempfile::tempdir().expect("a folder");
-    for command in ["lesson pack lab-raft --for-students", "lesson pack quorums", "lesson check raft-election"] {
+    for command in ["lesson pack lab-raft --for-students", "lesson pack quorums", "lesson check what-can-go-wrong"] {
         assert_eq!(quorum(&empty, command, 0), quorum("lessons", command, 0), "{command}");
     }
     assert!(quorum(&empty, "run raft-election --until 700ms", 0).contains("leads term 1"));
@@ -54,7 +54,12 @@ fn the_grader_has_every_edition_and_ignores_a_students_copy() {
 }
 
 #[test]
-fn the_program_has_no_solution_of_a_lab() {
+fn the_program_has_no_solution() {
+    let empty = tempfile::tempdir().expect("a folder");
+    for id in ["raft-election", "problems-replicated-log", "problems-time"] {
+        let copy = quorum("lessons", &format!("lesson pack {id} --for-students"), 0);
+        assert!(quorum(&empty, &format!("lesson pack {id}"), 0) == copy, "{id}");
+    }
     let program = String::from_utf8_lossy(&fs::read(crate::QUORUM).expect("it's built")).into_owned();
     for file in ["lab-raft/solution.js", "lab-paxos/solution.js", "repair-lock/tickets.js"] {
         let (code, starter) = (crate::ours(&format!("lessons/{file}")), crate::ours("lessons/lab-raft/starter.js"));

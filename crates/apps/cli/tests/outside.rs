@@ -202,7 +202,7 @@ fn a_lesson_as_people_type_it_is_the_clean_lesson() {
 #[test]
 fn a_value_in_a_condition_needs_no_quotes() {
     let folder = Folder::new();
-    let lesson = folder.run("lesson pack stale-reads", 0);
+    let lesson = crate::quorum("lessons", ["lesson", "pack", "stale-reads"], 0);
     assert!(lesson.contains("\"value\": \"9\""));
     folder.write("typed.json", lesson.replace("\"value\": \"9\"", "\"value\": 9"));
     folder.run("lesson check typed.json", 0);

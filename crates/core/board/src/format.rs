@@ -199,6 +199,9 @@ written! {
         pub id: String,
         /// The rules, in the order in which they're read.
         pub rules: Vec<SheetRule>,
+        /// More positions in which the gremlin attacks, besides those of the repairs.
+        #[serde(default)]
+        pub attacks: Vec<Challenge>,
     }
 
     /// One sentence of the sheet.
@@ -369,9 +372,14 @@ impl Exam {
 impl Game {
     /// The rules of its sheet. A game without a sheet has none.
     pub fn rules(&self) -> &[SheetRule] {
+        self.whole_sheet().map_or(&[], |sheet| &sheet.rules)
+    }
+
+    /// Its sheet, whether or not that's a step.
+    pub fn whole_sheet(&self) -> Option<&Sheet> {
         let sheet =
             self.steps.iter().find_map(|step| if let BoardStep::Sheet(sheet) = step { Some(sheet) } else { None });
-        sheet.or(self.sheet.as_ref()).map_or(&[], |sheet| &sheet.rules)
+        sheet.or(self.sheet.as_ref())
     }
 
     /// An option, with its rule.

@@ -427,6 +427,7 @@ impl OpenRun {
         match command {
             Command::Step { index } => return self.open_step(index as usize),
             Command::Choose { answer } if player.fix(&answer).is_some() => self.try_fix(&answer)?,
+            Command::Choose { answer } if player.keeps_turn_secret() => player.submit_turn(&answer),
             Command::Choose { answer } if player.turn().is_some() => self.answer_turn(&answer)?,
             Command::Choose { answer } => player.choose(&answer),
             Command::RestoreAttack(json) => player.restore_attack(&json),

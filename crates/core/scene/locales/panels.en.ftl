@@ -357,6 +357,7 @@ hand-in-unsaved = Your browser couldn’t save your work. Download it before you
 hand-in-right = first answer was right
 hand-in-wrong = first answer was wrong
 hand-in-called = your answer: it can’t be done
+hand-in-answered = answered
 hand-in-solved = solved, with your run
 hand-in-done = done
 hand-in-open = not done yet

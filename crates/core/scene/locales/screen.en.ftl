@@ -159,6 +159,7 @@ turn-role = You’re { $node }: { $role }
 turn-ask = What do you save and send, and in which order?
 turn-nothing = Save nothing, and send nothing.
 turn-right = That’s what the real code does.
+turn-noted = Your answer is saved, and the grader will check it. To change it, open this step again.
 turn-wrong = The real code does something else.
 turn-bug = Your answer is this bug: { $bug }.
 turn-see-rules = Open the rules, and try again.

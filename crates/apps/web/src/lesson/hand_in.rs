@@ -86,9 +86,11 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
 fn row(files: &LessonFiles, step: &Step, mark: &StepMark, work: Option<&StepWork>) -> Html {
     let done = work.is_some_and(|work| work.done);
     let has_code = work.is_some_and(|work| work.code.is_some());
-    let is_call = step.level().is_some() && work.is_some_and(|work| work.first_answer.is_some());
+    let is_for_grader = step.level().is_some() || step.is_graded();
+    let is_call = is_for_grader && work.is_some_and(|work| work.first_answer.is_some());
     let status = match (done, mark.right) {
-        _ if is_call => t!("hand-in-called"),
+        _ if is_call && step.level().is_some() => t!("hand-in-called"),
+        _ if is_call => t!("hand-in-answered"),
         (true, _) if work.is_some_and(|work| work.later_code.is_some()) => t!("hand-in-code-changed"),
         (true, _) if has_code => t!("hand-in-code-solved"),
         (false, _) if has_code => t!("hand-in-code-open"),

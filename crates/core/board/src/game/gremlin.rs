@@ -83,10 +83,12 @@ impl Game {
     }
 }
 
-/// The positions in which a level's repair is tested.
-fn challenges(level: &Level) -> Vec<Challenge> {
-    let more = level.repair.iter().flat_map(|repair| repair.attacks.iter().cloned());
-    [level.challenge()].into_iter().chain(more).collect()
+impl Level {
+    /// The positions in which its repair is tested.
+    pub fn challenges(&self) -> Vec<Challenge> {
+        let more = self.repair.iter().flat_map(|repair| repair.attacks.iter().cloned());
+        [self.challenge()].into_iter().chain(more).collect()
+    }
 }
 
 impl Gremlin<'_> {
@@ -118,7 +120,7 @@ impl Gremlin<'_> {
         let level = self.game.steps[index].level().expect("only levels have repairs");
         let options = self.game.with_option(self.game.options_at(index), option);
         let right = level.repair.iter().fold(options.clone(), |all, repair| self.game.with_option(all, &repair.right));
-        let (report, run) = self.attack(index + 1, &options, &right, &challenges(level))?;
+        let (report, run) = self.attack(index + 1, &options, &right, &level.challenges())?;
         Ok((Report { option: Some(option.to_owned()), ..report }, run))
     }
 
@@ -137,11 +139,12 @@ impl Gremlin<'_> {
     /// Attacks a whole sheet in the positions of all repairs.
     pub fn attack_sheet(&self, index: usize, picks: &[String]) -> Result<(Report, Option<Run>), Fault> {
         let right = self.game.options_at(index);
-        let positions: Vec<_> = self.game.repaired(index).flat_map(|(_, level)| challenges(level)).collect();
+        let more = || self.game.whole_sheet().into_iter().flat_map(|sheet| sheet.attacks.clone());
+        let positions: Vec<_> = self.game.repaired(index).flat_map(|(_, it)| it.challenges()).chain(more()).collect();
         // Bugs can hide each other, and a run with two of them shows the reason for neither. So it attacks one at a time.
         for option in picks.iter().filter(|id| !right.contains(id)) {
-            let own: Vec<_> = self.game.repairs_of(option, index).flat_map(challenges).collect();
-            let own = if own.is_empty() { &positions } else { &own };
+            let own: Vec<_> = self.game.repairs_of(option, index).flat_map(Level::challenges).collect();
+            let own = &if own.is_empty() { positions.clone() } else { own.into_iter().chain(more()).collect() };
             let (report, run) = self.attack(index, &self.game.with_option(right.clone(), option), &right, own)?;
             if run.is_some() {
                 return Ok((Report { option: Some(option.clone()), ..report }, run));

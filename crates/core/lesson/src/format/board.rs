@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use quorum_board::{
     Game,
-    format::{BoardStep, Level, LevelCluster, Milestone, Verbs},
+    format::{BoardStep, Challenge, Level, LevelCluster, Milestone, Verbs},
 };
 use quorum_kernel::Text;
 
@@ -18,6 +18,9 @@ use crate::prose::ExpectedSection;
 
 /// The maximum number of options on a sheet.
 const OPTIONS_MAX: usize = 60;
+/// The maximum number of positions in one list for the gremlin.
+const ATTACKS_MAX: usize = 60;
+
 /// The maximum number of random moves that lead to a generated position.
 const RANDOM_MOVES_MAX: usize = 30;
 
@@ -111,18 +114,14 @@ pub(super) fn check_shape(step: &BoardStep, place: &str) -> CheckResult {
             }
             if let Some(repair) = &level.repair {
                 check_count(&at("repair.wrong"), 1, ANSWERS_MAX, repair.wrong.len())?;
-                check_count(&at("repair.attacks"), 0, ANSWERS_MAX, repair.attacks.len())?;
-                for (index, attack) in repair.attacks.iter().enumerate() {
-                    check_position(&at(&format!("repair.attacks[{index}]")), &attack.start, &attack.verbs)?;
-                    check_count(&at(&format!("repair.attacks[{index}].twin")), 0, MOVES_MAX, attack.twin.len())?;
-                    check_goal(&at(&format!("repair.attacks[{index}].goal")), &attack.goal)?;
-                }
+                check_attacks(&at("repair.attacks"), &repair.attacks)?;
             }
             check_other_positions(level, place)?;
             check_count(&at("twin"), 0, MOVES_MAX, level.twin.len())?;
             check_position(place, &level.start, &level.verbs).and_then(|()| check_goal(&at("goal"), &level.goal))
         }
-        BoardStep::Sheet(_) => {
+        BoardStep::Sheet(sheet) => {
+            check_attacks(&at("attacks"), &sheet.attacks)?;
             check("rules", 1..=ASIDES_MAX, &notes)?;
             if answers.len() > OPTIONS_MAX {
                 let problem = Text::new("level-too-many-options").with("count", answers.len()).with("max", OPTIONS_MAX);
@@ -143,6 +142,15 @@ pub(super) fn check_shape(step: &BoardStep, place: &str) -> CheckResult {
             check_position(place, &exam.start, &exam.verbs)
         }
     }
+}
+
+fn check_attacks(place: &str, attacks: &[Challenge]) -> CheckResult {
+    check_count(place, 0, ATTACKS_MAX, attacks.len())?;
+    attacks.iter().enumerate().try_for_each(|(index, attack)| {
+        check_position(&format!("{place}[{index}]"), &attack.start, &attack.verbs)?;
+        check_count(&format!("{place}[{index}].twin"), 0, MOVES_MAX, attack.twin.len())?;
+        check_goal(&format!("{place}[{index}].goal"), &attack.goal)
+    })
 }
 
 fn check_other_positions(level: &Level, place: &str) -> CheckResult {

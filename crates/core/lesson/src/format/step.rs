@@ -339,7 +339,7 @@ steps! {
         /// The answers, if the text has words for them: `right`, IDs of buggy variants, `sends-first` and `nothing`. If
         /// left out, the page finds answers and describes them.
         answers: Option<Vec<String>>,
-        /// Whether a right first answer earns a point.
+        /// Whether the right answer earns a point. If so, only the grader judges it.
         graded: Option<bool>,
     }
 }

@@ -50,6 +50,19 @@ impl Player {
         }
     }
 
+    /// Whether only the grader judges the answer to the open turn. A lecturer can still show the right one.
+    pub fn keeps_turn_secret(&self) -> bool {
+        self.turn.is_some() && self.lesson.lesson.steps[self.step].is_graded() && !self.marks[self.step].started
+    }
+
+    /// Notes an answer for the grader. Time keeps waiting, and a later answer replaces it.
+    pub fn submit_turn(&mut self, id: &str) {
+        if self.turn().is_some_and(|turn| turn.answer(id).is_some()) {
+            let mark = &mut self.marks[self.step];
+            (mark.chosen, mark.done) = (Some(id.to_owned()), true);
+        }
+    }
+
     /// Why a safety property is false, if one is.
     pub fn harm(&self, history: &History) -> Option<Text> {
         let properties = self.lesson.protocol.info.safety_properties().into_iter();

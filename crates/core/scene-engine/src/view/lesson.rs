@@ -177,6 +177,7 @@ fn task(player: &Player, history: &History) -> TaskView {
             chosen: mark.chosen.clone(),
             running: player.running(),
             harm: player.harm(history),
+            is_secret: player.keeps_turn_secret(),
         }),
         Task::Quiz { answers, right } => TaskView::Quiz {
             answers: answers.clone(),

@@ -265,6 +265,8 @@ pub enum TaskView {
         running: bool,
         /// Why a safety property is false at the cursor, if one is.
         harm: Option<Text>,
+        /// Whether only the grader judges the answer.
+        is_secret: bool,
     },
 }
 

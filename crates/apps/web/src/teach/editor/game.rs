@@ -1,6 +1,9 @@
 //! Changes to a game's steps. A repair decides the rules of all later steps, so moving one would change those too.
 
-use quorum_board::{Game, format::BoardStep};
+use quorum_board::{
+    Game,
+    format::{BoardStep, Level},
+};
 use serde_json::{Value, json};
 
 use super::draft::Draft;
@@ -10,10 +13,10 @@ impl Draft {
         self.lesson()?.game()
     }
 
-    /// The pointer to the game's rules.
-    fn rules_path(&self) -> String {
+    /// The pointer to the game's sheet.
+    fn sheet_path(&self) -> String {
         let finale = (0..self.step_count()).find(|step| self.kind(*step) == "sheet");
-        finale.map_or_else(|| "/sheet".to_owned(), |step| self.path(step)) + "/rules"
+        finale.map_or_else(|| "/sheet".to_owned(), |step| self.path(step))
     }
 
     /// Makes a change after which each level has the same rules as before, and the same options are right.
@@ -24,7 +27,7 @@ impl Draft {
         let (right, still_right) = (before.options_at(before.steps.len()), after.options_at(after.steps.len()));
         let is_step = |id: &String| after.steps.iter().any(|step| step.id() == id);
         for (index, rule) in after.rules().iter().enumerate() {
-            let path = format!("{}/{index}", self.rules_path());
+            let path = format!("{}/rules/{index}", self.sheet_path());
             if let Some(at) = rule.options.iter().position(|it| right.contains(&it.id) && !still_right.contains(&it.id))
             {
                 let repairs_it = |step: &BoardStep| {
@@ -44,6 +47,17 @@ impl Draft {
             if !rule.since.iter().all(is_step) {
                 self.set(&format!("{path}/since"), Value::Null);
             }
+        }
+        // The finale still has to refute the options of a repair that's gone.
+        let is_gone = |level: &&Level| {
+            let kept = after.steps.iter().filter_map(BoardStep::level).find(|other| other.id == level.id);
+            level.repair.is_some() && kept.is_none_or(|kept| kept.repair.is_none())
+        };
+        let lost = before.steps.iter().filter_map(BoardStep::level).filter(is_gone).flat_map(Level::challenges);
+        let attacks =
+            Vec::from_iter(after.whole_sheet().into_iter().flat_map(|sheet| sheet.attacks.clone()).chain(lost));
+        if after.sheet.is_none() && !attacks.is_empty() {
+            self.set(&format!("{}/attacks", self.sheet_path()), json!(attacks));
         }
         let Some(after) = self.game() else { return };
         for (index, step) in after.steps.iter().enumerate().filter(|(_, step)| step.level().is_some()) {

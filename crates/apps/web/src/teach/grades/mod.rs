@@ -110,9 +110,11 @@ async fn grade_all(
             .await
             .map_err(|_| Text::new("grades-no-lesson").with("lesson", id.as_str()))?,
     };
-    // With their own copy, students could try each reason on this page.
-    let has_reasons = lesson.lesson.steps.iter().filter_map(Step::level).any(|level| !level.reasons.is_empty());
-    if lesson.lesson.student_copy && has_reasons {
+    // With their own copy, students could try each answer on this page.
+    let has_answers = |step: &Step| {
+        step.level().is_some_and(|level| !level.reasons.is_empty()) || step.kind() == "turn" && step.is_graded()
+    };
+    if lesson.lesson.student_copy && lesson.lesson.steps.iter().any(has_answers) {
         return Err(Text::new("grades-only-copy").with("lesson", id));
     }
     let protocol = Lesson::parse_outline(&lesson.bundle.json).map(|lesson| lesson.scenario.protocol);

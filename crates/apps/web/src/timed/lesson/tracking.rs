@@ -50,6 +50,9 @@ fn answer(lesson: &LessonView) -> Option<StepWork> {
     let (chosen, right) = match &lesson.task {
         TaskView::Predict { chosen, verdict, .. } => (chosen, verdict.as_ref()?.right),
         TaskView::Quiz { chosen, right, .. } => (chosen, (*right)?),
+        TaskView::Turn { chosen, is_secret: true, .. } => {
+            return Some(StepWork { first_answer: Some(chosen.clone()?), ..StepWork::default() });
+        }
         TaskView::Turn { turn, chosen, .. } => (chosen, turn.answer(chosen.as_ref()?)?.is_right),
         TaskView::Fix { chosen: Some((chosen, status)), .. } => (
             &Some(chosen.clone()),

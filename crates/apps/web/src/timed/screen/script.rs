@@ -157,7 +157,8 @@ impl<'a> Situation<'a> {
                 self.success(t!("task-right"), self.why(chosen))
             }
             TaskView::Quiz { chosen: Some(chosen), .. } => self.wrong(t!("task-wrong"), chosen),
-            TaskView::Turn { turn, chosen: Some(chosen), running: false, harm } => {
+            TaskView::Turn { is_secret: true, .. } => task(vec![paragraph(t!("turn-noted"))], Next::Leave),
+            TaskView::Turn { turn, chosen: Some(chosen), running: false, harm, .. } => {
                 let answer = turn.answer(chosen);
                 if answer.is_some_and(|answer| answer.is_right) {
                     let mut script = self.success(t!("turn-right"), self.why(chosen));

@@ -80,7 +80,7 @@ fn use_wrong_answers(scene: &Scene) -> Vec<String> {
     let wrong = match scene.lesson.as_ref().map(|lesson| &lesson.task) {
         Some(TaskView::Quiz { chosen, right: Some(false), .. }) => chosen.as_ref(),
         Some(TaskView::Fix { chosen: Some((id, FixStatus::FellToAttack | FixStatus::FellToSearch)), .. }) => Some(id),
-        Some(TaskView::Turn { turn, chosen: Some(id), running: false, .. }) => {
+        Some(TaskView::Turn { turn, chosen: Some(id), running: false, is_secret: false, .. }) => {
             turn.answer(id).filter(|answer| !answer.is_right).map(|_| id)
         }
         _ => None,

@@ -41,7 +41,7 @@ pub enum Pace {
 pub enum Stop {
     StepComplete,
     PropertyBroke,
-    /// The part that was to be shown is over.
+    /// The part that Play had to show has ended.
     LastEvent,
     /// The run has come to a moment at which its puzzle waits.
     PuzzleWaits,
