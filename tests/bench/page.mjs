@@ -270,7 +270,7 @@ async function timePresses() {
   hints.push(...await click("[data-action=hint]"));
   const forward = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
   while (!one("[data-action=next]")) {
-    const isGremlins = one("[data-action=attack], [data-choice]");
+    const isGremlins = one("[data-action=attack], [data-choice], [data-table]");
     (isGremlins ? gremlins : hints).push(await press(forward));
   }
   return { taps, hints, gremlins };

@@ -18,6 +18,14 @@ pub fn settle(page: &Page) {
     page.see(".game-view:not([data-busy])");
 }
 
+/// In a grid, each tap goes on to the case's next choice.
+fn decide(page: &Page, level: usize, case: usize, choice: u8) {
+    let cell = format!("[data-table='{level}'] [data-case='{case}']");
+    let tap = format!("(one(`${{arg}} [data-pick='{choice}']`) ?? one(`${{arg}} button`))?.click()");
+    let done = format!("!one('[data-busy]') && (one(`${{arg}} [data-value='{choice}']`) != null || ({tap}, false))");
+    page.until(&cell, &done, cell.as_str());
+}
+
 /// Finishes the open step with the fewest presses, and calls `look` after each one.
 pub fn solve(page: &Page, lesson: &Lesson, index: usize, look: impl Fn()) {
     let board = quorum_protocols::boards().into_iter().find(|board| board.id == lesson.scenario.protocol);
@@ -26,7 +34,12 @@ pub fn solve(page: &Page, lesson: &Lesson, index: usize, look: impl Fn()) {
             Press::Move(label) => format!("[data-move='{label}']"),
             Press::Choose(id) => format!("[data-action=why-not], [data-choice={id}]"),
             Press::Point(node) => format!("[data-point={node}]"),
-            Press::Attack => "[data-action=attack]".to_owned(),
+            Press::Attack => "[data-action=attack], [data-action=quiz]".to_owned(),
+            Press::Blame(case) => format!("[data-case='{case}'] button"),
+            Press::Decide { level, case, choice } => {
+                decide(page, *level, *case, *choice);
+                continue;
+            }
             Press::Seek(_) => "[data-action=go-on]".to_owned(),
             _ => "[data-action=give-up]".to_owned(),
         };
@@ -73,10 +86,42 @@ fn a_level_is_won_on_the_picture_and_repaired_against_the_gremlin() {
 }
 
 #[test]
+fn a_rule_is_written_as_a_table_broken_blamed_and_corrected() {
+    visit("board-table", PHONE.still(), |page| {
+        page.go("lessons/invent-paxos/?step=two-votes");
+        let (game, board) = (
+            lesson("invent-paxos").game().expect("a game"),
+            quorum_board::AnyBoard::of::<quorum_protocols::paxos::Paxos>(),
+        );
+        for (press, _) in game.shortest_way(board, 9).expect("a level") {
+            let Press::Move(label) = press else { break };
+            page.tap(&format!("[data-move='{label}']"));
+        }
+        page.see("[data-action=attack]:disabled");
+        page.tap("[data-case='0'] [data-pick='2']");
+        page.tap("[data-case='1'] [data-pick='1']");
+        page.must_be_accessible("a table");
+        page.tap("[data-action=attack]");
+        page.read(".talk", "Your rule can be broken");
+        page.reload();
+        page.tap("[data-action=watch]");
+        page.see(".broken .alarm");
+        page.must_be_accessible("the blame");
+        page.must_fit("the blame");
+        page.tap("[data-case='0'] button");
+        page.tap(".guilty [data-pick='3']");
+        page.tap("[data-action=attack]");
+        page.read(".talk", "Flexible Paxos");
+        page.see(".talk [data-medal=gold]");
+        page.see("[data-action=next]");
+    });
+}
+
+#[test]
 fn on_a_phone_every_move_is_large_enough_and_the_rules_are_one_tap_away() {
     const SMALLEST: &str = "Math.min(...all('.move:enabled, .key').flatMap(it => [it.offsetWidth, it.offsetHeight]))";
     visit("board-phone", PHONE.still().dark(), |page| {
-        for step in ["change-of-plan", "three-of-five", "late-bob"] {
+        for step in ["two-votes", "three-of-five", "late-bob"] {
             page.go(&format!("{PAXOS}?step={step}"));
             page.see(&format!("[data-step={step}] .move"));
             assert!(page.value(SMALLEST, Value::Null).as_f64() >= Some(44.0), "{step}");

@@ -421,15 +421,6 @@ impl Page {
         });
         newest.unwrap_or_else(|| self.fail("a branch", "there is none"))
     }
-
-    /// Clicks a branch's button in the timeline.
-    #[track_caller]
-    pub fn go_to_branch(&self, id: u64) {
-        self.in_tab("timeline", || {
-            self.click(&format!("[data-branch='{id}']"));
-            self.see(&format!("[data-branch='{id}'][aria-pressed=true]"));
-        });
-    }
 }
 
 /// The name and term of each running leader with a term later than `arg`, highest term first.

@@ -82,6 +82,8 @@ fn the_finale_shows_no_attack_on_a_level_that_the_student_has_not_won() {
     let mut session = graded("invent-paxos", "", "whole-sheet");
     let first_options = session.screen().rules.into_iter().filter_map(|rule| rule.choices.into_iter().next());
     first_options.for_each(|id| session.press(Press::Choose(id)));
+    let cases = [(5, 0), (5, 1), (5, 2), (5, 3), (9, 0), (9, 1)];
+    cases.into_iter().for_each(|(level, case)| session.press(Press::Decide { level, case, choice: 0 }));
     let attacked = after(&mut session, Press::Attack);
     assert!(matches!(attacked.task, Task::Sheet { report: Some(_), .. }) && !attacked.is_done);
     assert_eq!(attacked.replay, None);

@@ -10,6 +10,11 @@ use super::{curriculum, file, lesson, text_claims::bind};
 
 /// A digest of all events in the starts and solutions of an edition's steps.
 fn digest_of_runs(folder: &str) -> u64 {
+    if lesson(folder).is_game() {
+        let (game, board) = super::games::game(folder);
+        let ways = (0..game.steps.len()).map(|index| game.shortest_way(board, index).expect(folder));
+        return quorum_kernel::digest(&format!("{:?}", Vec::from_iter(ways)));
+    }
     let bound = bind(lesson(folder)).unwrap_or_else(|why| panic!("{folder}: {why}"));
     let mut history = bound.protocol.start(&bound.lesson.scenario).expect("a valid scenario");
     let mut chains = Vec::new();

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 
 use super::{curriculum, file, lesson};
 
-const GAMES: [&str; 6] =
+pub const GAMES: [&str; 6] =
     ["invent-paxos", "invent-raft", "invent-zab", "invent-two-phase-commit", "invent-lock", "invent-ring"];
 
 /// The IDs of all games, including the short ones. `homework.rs` tests the problem sets.
@@ -25,7 +25,7 @@ fn all_games() -> Vec<String> {
     curriculum().lessons().map(lesson).filter(|it| it.is_game() && !it.has_variations()).map(|it| it.id).collect()
 }
 
-fn game(id: &str) -> (Game, AnyBoard) {
+pub fn game(id: &str) -> (Game, AnyBoard) {
     let lesson = lesson(id);
     let board = boards().into_iter().find(|board| board.id == lesson.scenario.protocol).expect("a board");
     (lesson.game().expect("a game"), board)
@@ -35,7 +35,7 @@ fn levels(game: &Game) -> impl Iterator<Item = (usize, &Level)> {
     game.steps.iter().enumerate().filter_map(|(index, step)| Some((index, step.level()?)))
 }
 
-fn reopen(id: &str, saved: Saved) -> Session {
+pub fn reopen(id: &str, saved: Saved) -> Session {
     let (game, board) = game(id);
     let opening = Opening::new(game, saved);
     Session::open(board, opening).expect("it opens")
@@ -78,7 +78,7 @@ fn advice(screen: Screen) -> Advice {
 #[ignore = "plays each level 2,000 times"]
 fn games_are_mostly_decisions_and_random_play_rarely_wins() {
     for id in GAMES {
-        let Stats { presses, decisions, levels } = quorum_protocols::jobs().stats(&lesson(id)).expect(id);
+        let Stats { presses, decisions, levels, .. } = quorum_protocols::jobs().stats(&lesson(id)).expect(id);
         assert!(10 * decisions >= 7 * presses, "{id}: {decisions} of {presses}");
         let (count, long, impossible) = if GAMES[..2].contains(&id) { (10..=14, 5, 2) } else { (8..=12, 3, 1) };
         assert!(count.contains(&levels.len()), "{id}");
@@ -97,7 +97,7 @@ fn a_short_game_is_mostly_decisions_too_and_gets_harder() {
     let short = Vec::from_iter(all_games().into_iter().filter(|id| !GAMES.contains(&id.as_str())));
     assert!(short.len() >= 19, "{short:?}");
     for id in &short {
-        let Stats { presses, decisions, levels } = quorum_protocols::jobs().stats(&lesson(id)).expect(id);
+        let Stats { presses, decisions, levels, .. } = quorum_protocols::jobs().stats(&lesson(id)).expect(id);
         assert!(10 * decisions >= 6 * presses, "{id}: {decisions} of {presses}");
         assert!(levels.iter().any(|level| level.par.is_none()), "{id}");
         for level in &levels[2..] {
@@ -136,14 +136,11 @@ fn a_story_has_at_most_40_words_and_a_rule_has_its_blank() {
 }
 
 #[test]
-fn some_levels_cannot_be_won_without_a_drop() {
-    for (id, step) in [("invent-paxos", "change-of-plan"), ("invent-raft", "wrong-entry")] {
-        let (mut game, board) = game(id);
-        let index = game.steps.iter().position(|other| other.id() == step).expect(step);
-        let quorum_board::format::BoardStep::Level(level) = &mut game.steps[index] else { panic!("{step}") };
-        level.verbs.remove("drop").expect("it has the verb");
-        assert!(matches!(game.arena(board, index).expect(step).solve(&[]), Solution::Impossible(_)), "{step}");
-    }
+fn a_level_can_need_a_drop() {
+    let (mut game, board) = game("invent-raft");
+    let quorum_board::format::BoardStep::Level(level) = &mut game.steps[5] else { panic!("it's a level") };
+    level.verbs.remove("drop").expect("it has the verb");
+    assert!(matches!(game.arena(board, 5).expect("a level").solve(&[]), Solution::Impossible(_)));
 }
 
 /// Fails if a message that the screen names is missing, or lacks an argument.
@@ -296,7 +293,7 @@ fn the_gremlin_repeats_your_attack_before_it_searches_and_a_lucky_guess_still_se
     let lucky = choose(&mut session, "majority");
     assert!(matches!(verdict(&lucky), (Verdict::Holds(2..), survived) if survived == [0]) && !lucky.is_done);
     let tempting = choose(&mut session, "all-votes");
-    assert!(verdict(&tempting).0 == Verdict::Found && tempting.is_done);
+    assert!(verdict(&tempting).0 == Verdict::Stuck && tempting.is_done);
     let crashed = after(&mut session, Press::Seek(1));
     assert_eq!((crashed.frames[0].down.len(), crashed.replay.map(|replay| replay.of)), (1, Some(2)));
 
@@ -306,28 +303,9 @@ fn the_gremlin_repeats_your_attack_before_it_searches_and_a_lucky_guess_still_se
 }
 
 #[test]
-fn the_whole_sheet_blames_a_wrong_option_and_only_holds_without_one() {
-    let mut session = open("invent-raft", "whole-sheet");
-    let report = |session: &mut Session| match after(session, Press::Attack).task {
-        Task::Sheet { report, .. } => report.map(|report| (report.option, matches!(report.verdict, Verdict::Holds(_)))),
-        task => panic!("{task:?}"),
-    };
-    for id in ["one-leader", "once-on-disk", "any-newer", "same-term", "longest", "own-term"] {
-        choose(&mut session, id);
-    }
-    assert_eq!(report(&mut session), None, "a blank is left");
-    choose(&mut session, "add-no-op");
-    assert_eq!(report(&mut session), Some((Some("longest".to_owned()), false)));
-    choose(&mut session, "term-then-length");
-    assert_eq!(report(&mut session), Some((None, true)));
-}
-
-#[test]
 fn a_rule_that_no_level_has_broken_is_broken_in_the_finale() {
     let mut session = open("invent-paxos", "whole-sheet");
-    for id in ["own-numbers", "newest", "vote-again", "any-seen", "save-first", "majority"] {
-        choose(&mut session, id);
-    }
+    (0..6).for_each(|_| session.press(Press::Demonstrate));
     let held = after(&mut session, Press::Attack);
     assert!(matches!(&held.task, Task::Sheet { unseen: Some(id), .. } if id == "same-numbers") && !held.is_done);
     for id in ["same-numbers", "in-memory"] {

@@ -42,6 +42,7 @@ mod shape;
 mod shortcuts;
 mod solver;
 mod systems;
+mod tables;
 pub mod text_claims;
 mod traces;
 mod turns;
@@ -150,8 +151,10 @@ fn every_lesson_has_text_for_every_step() {
         let prose = Prose::parse(&markdown).expect("it was parsed just now");
         assert!(prose.end.is_some(), "{id} has no closing section");
         // Homework only shows its sheet's options as reasons, and a run explains the right one.
-        let steps =
-            prose.sections.iter().filter(|section| lesson.sheet.as_ref().is_none_or(|sheet| sheet.id != section.id));
+        // A level's question has the words of its table.
+        let is_level = |id: &str| lesson.steps.iter().any(|step| step.id() == id && step.level().is_some());
+        let is_sheet = |id: &str| lesson.sheet.as_ref().is_some_and(|sheet| sheet.id == id);
+        let steps = prose.sections.iter().filter(|section| !is_sheet(&section.id) && !is_level(&section.id));
         for question in steps.filter_map(|section| section.question.as_ref()) {
             for answer in &question.answers {
                 assert!(!answer.why.is_empty(), "{id}, line {}: no explanation for “{}”", answer.line, answer.id);

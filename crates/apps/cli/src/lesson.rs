@@ -155,7 +155,12 @@ pub fn stats(path: &Path, as_json: bool) -> Result<Outcome> {
     if as_json {
         let level = |level: &LevelStats| json!({ "id": level.id, "par": level.par, "random-wins": share(level) });
         let levels: Vec<_> = stats.levels.iter().map(level).collect();
-        println!("{:#}", json!({ "presses": stats.presses, "decisions": stats.decisions, "levels": levels }));
+        let repairs =
+            Vec::from_iter(stats.repairs.iter().map(|it| json!({ "id": it.id, "rules": it.rules, "hold": it.hold })));
+        println!(
+            "{:#}",
+            json!({ "presses": stats.presses, "decisions": stats.decisions, "levels": levels, "repairs": repairs })
+        );
         return Ok(Outcome::Good);
     }
     println!("{}: {} presses, of which {} are decisions", lesson.id, stats.presses, stats.decisions);
@@ -163,6 +168,9 @@ pub fn stats(path: &Path, as_json: bool) -> Result<Outcome> {
         match level.par {
             Some(par) => println!("  {}: par {par}, random play wins {:.1} %", level.id, 100.0 * share(level)),
             None => println!("  {}: can’t be won", level.id),
+        }
+        for repair in stats.repairs.iter().filter(|repair| repair.id == level.id) {
+            println!("    its repair: {} possible rules, {} right", repair.rules, repair.hold);
         }
     }
     Ok(Outcome::Good)

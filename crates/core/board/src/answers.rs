@@ -53,7 +53,11 @@ impl Game {
         let fault = |problem| Fault::new("repair", problem);
         let rule = self.option(right).filter(|_| self.steps[index].level().is_some());
         let (rule, _) = rule.ok_or_else(|| fault(Text::new("level-no-options").with("id", right)))?;
-        let (gremlin, in_force) = (Gremlin { board, game: self, attacks: &BTreeMap::new() }, self.options_at(index));
+        let mut game = self.clone();
+        if let BoardStep::Level(level) = &mut game.steps[index] {
+            level.repair = None;
+        }
+        let (gremlin, in_force) = (Gremlin { board, game: &game, attacks: &BTreeMap::new() }, self.options_at(index));
         let mut wrong = Vec::new();
         for option in rule.options.iter().filter(|it| !it.early || it.id == right || in_force.contains(&it.id)) {
             match (gremlin.attack_option(index, &option.id)?.0.verdict, option.id == right) {
@@ -68,6 +72,6 @@ impl Game {
         }
         // The first one is for a learner who has guessed right, and they have just broken the one that's in force.
         let (broken, others): (Vec<_>, _) = wrong.into_iter().partition(|id| in_force.contains(id));
-        Ok(RuleRepair { right: right.to_owned(), wrong: [others, broken].concat(), attacks: Vec::new() })
+        Ok(RuleRepair { right: right.to_owned(), wrong: [others, broken].concat(), ..RuleRepair::default() })
     }
 }

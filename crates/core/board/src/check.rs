@@ -1,6 +1,7 @@
 //! Proves what a game claims: each par, each level that can't be won, each repair and each answer.
 
 mod goal_words;
+mod tables;
 
 use std::collections::BTreeMap;
 
@@ -126,6 +127,9 @@ impl Check<'_> {
         for (index, challenge) in repair.attacks.iter().enumerate() {
             self.position(&format!("repair.attacks[{index}]."), challenge)?;
         }
+        if let Some(table) = &repair.table {
+            return self.table(repair, table, rule);
+        }
         for id in &repair.wrong {
             if self.known_option("repair.wrong", id)? != rule {
                 return Err(Fault::new("repair.wrong", text!("level-other-rule", id = id.as_str(), rule)));
@@ -158,6 +162,12 @@ impl Check<'_> {
                     (true, false) | (false, true) => {}
                 }
             }
+        }
+        for (index, challenge) in sheet.attacks.iter().enumerate() {
+            self.position(&format!("attacks[{index}]."), challenge)?;
+        }
+        for level in right.iter().filter_map(|id| self.game.table_of(id)) {
+            self.try_every_rule(level, "rules")?;
         }
         let (report, run) = self.gremlin.attack_sheet(self.index, &right)?;
         must_hold("rules", report.verdict, run.map(|run| run.moves))
@@ -202,7 +212,7 @@ impl Check<'_> {
 
 fn must_fall(field: &str, id: &str, verdict: Verdict) -> Result<(), Fault> {
     match verdict {
-        Verdict::Found | Verdict::Repeated(_) => Ok(()),
+        Verdict::Found | Verdict::Stuck | Verdict::Repeated(_) => Ok(()),
         Verdict::Holds(_) => Err(Fault::new(field, text!("level-option-survives", id))),
         Verdict::Unknown => Err(too_large(field)),
     }

@@ -162,19 +162,47 @@ written! {
         pub when: Value,
     }
 
-    /// A choice between options of one of the sheet's rules.
+    /// A new version of one of the sheet's rules: a choice between its options, or a table that the learner fills in.
     pub struct RuleRepair {
         /// The ID of the option that holds. Later levels use it.
         pub right: String,
-        /// The IDs of the options that fail, with the most tempting one first.
+        /// The IDs of the options that fail, with the most tempting one first. A repair with a table has none.
+        #[serde(default)]
         pub wrong: Vec<String>,
-        /// More positions in which the gremlin attacks, besides the level's own.
+        /// More positions in which the gremlin attacks, besides the level's own. A table is only attacked in these, in order.
         #[serde(default)]
         pub attacks: Vec<Challenge>,
+        /// The cases that the learner decides.
+        pub table: Option<RuleTable>,
+    }
+
+    /// A rule as a table of cases. Its words are the level's question, with an answer for each row, column and choice.
+    pub struct RuleTable {
+        /// How the IDs of the protocol's settings begin. Each case is one: `{setting}-{row}-{column}`.
+        pub setting: String,
+        /// The IDs of the rows.
+        pub rows: Vec<String>,
+        /// The IDs of the columns. Without any, each row is one case.
+        #[serde(default)]
+        pub columns: Vec<String>,
+        /// The IDs of the choices in each case, in the order of their values. A number stands for itself.
+        pub choices: Vec<String>,
+        /// The tables that hold, by the ID of the option that says them in words. A table lists its choices row by
+        /// row: `"refuse vote, vote vote"`.
+        pub holds: BTreeMap<String, Vec<String>>,
+        /// A table that fails. A learner whose first table holds has to find its mistake.
+        pub tempting: String,
+        /// The number of servers in the sweeps of the tables that hold, if it isn't the protocol's default.
+        pub servers: Option<u8>,
     }
 
     /// A position with verbs and a goal, which only the gremlin plays.
     pub struct Challenge {
+        /// For a table: the ID of its `#### Note`, with a paragraph each for the goal, the story and the explanation.
+        pub id: Option<String>,
+        /// Whether reaching the goal shows that a rule is too strict, rather than broken.
+        #[serde(default)]
+        pub stuck: bool,
         /// How the cluster differs from the lesson's.
         #[serde(default)]
         pub cluster: LevelCluster,
@@ -352,7 +380,7 @@ impl Level {
     /// Its position, its verbs and its goal.
     pub fn challenge(&self) -> Challenge {
         let Self { cluster, start, twin, verbs, waits, goal, .. } = self.clone();
-        Challenge { cluster, start, twin, verbs, waits, goal }
+        Challenge { cluster, start, twin, verbs, waits, goal, ..Challenge::default() }
     }
 
     /// The level with another position, and without its variations.
@@ -365,7 +393,7 @@ impl Level {
 impl Exam {
     pub(crate) fn challenge(&self, answer: &ExamAnswer) -> Challenge {
         let Self { cluster, start, verbs, waits, .. } = self.clone();
-        Challenge { cluster, start, twin: Vec::new(), verbs, waits, goal: answer.goal.clone() }
+        Challenge { cluster, start, verbs, waits, goal: answer.goal.clone(), ..Challenge::default() }
     }
 }
 
@@ -382,8 +410,9 @@ impl Game {
         sheet.or(self.sheet.as_ref())
     }
 
-    /// An option, with its rule.
+    /// An option, with its rule. A learner's table counts as the option that it has to replace.
     pub fn option(&self, id: &str) -> Option<(&SheetRule, &RuleOption)> {
+        let id = id.split(':').next()?;
         self.rules().iter().find_map(|rule| Some((rule, rule.options.iter().find(|option| option.id == id)?)))
     }
 
@@ -403,7 +432,7 @@ impl Game {
     /// Puts an option into its rule's blank.
     pub fn with_option(&self, mut options: Vec<String>, id: &str) -> Vec<String> {
         if let Some((rule, _)) = self.option(id) {
-            options.retain(|other| rule.options.iter().all(|option| option.id != *other));
+            options.retain(|other| self.option(other).is_none_or(|(own, _)| own.id != rule.id));
             options.push(id.to_owned());
         }
         options
@@ -411,6 +440,7 @@ impl Game {
 
     /// The cluster of a position, with these options in force.
     pub fn choice(&self, own: &LevelCluster, options: &[String]) -> Choice {
+        let cases = options.iter().filter_map(|id| self.written(id)).flat_map(|(table, cases)| table.settings(&cases));
         let options: Vec<_> = options.iter().filter_map(|id| Some(self.option(id)?.1)).collect();
         let mut variants: Vec<&str> = Vec::new();
         let listed = [&self.cluster.mutant, &own.mutant].into_iter().chain(options.iter().map(|option| &option.mutant));
@@ -422,6 +452,9 @@ impl Game {
         let mut settings = self.cluster.options.clone();
         for (id, value) in options.iter().flat_map(|option| &option.options).chain(&own.options) {
             settings.insert(id.clone(), *value);
+        }
+        for (id, value) in cases {
+            settings.insert(id, value);
         }
         Choice {
             servers: own.servers.or(self.cluster.servers).unwrap_or(3),

@@ -1,7 +1,11 @@
 //! A learner's way through a game: what each press does, and what the screen shows then.
 
+mod blame;
+mod demonstration;
 pub(crate) mod gremlin;
+mod hint;
 mod view;
+pub(crate) mod writing;
 
 use std::{collections::BTreeMap, rc::Rc};
 
@@ -13,11 +17,9 @@ use crate::{
     AnyBoard, Appraisal, Arena, Order, Solution,
     arena::MOVES_MAX,
     format::{Blocker, BoardStep, Fault, Game, Level},
-    screen::{Advice, Press, Report, Saved, Screen, Task, Verdict},
+    screen::{Advice, Press, Report, Saved, Screen, Verdict},
 };
 
-/// How many remarks a hint quotes. They are the last ones of the move that has lost.
-const REASONS_MAX: usize = 2;
 /// How many presses can be taken back.
 const PAST_MAX: usize = 2_000;
 
@@ -104,6 +106,8 @@ struct OpenStep {
     report: Option<Report>,
     /// The run that's on the board instead of the learner's, and how many of its moves are made.
     shown: Option<(Run, usize)>,
+    /// The gremlin's attack on the level's table, with the index of its position.
+    trial: Option<(usize, Run)>,
 }
 
 impl OpenStep {
@@ -116,7 +120,7 @@ impl OpenStep {
         }
         let saved = Saved { step: game.steps[index].id().to_owned(), ..Saved::default() };
         let (tried, picks) = (Vec::new(), Vec::new());
-        Ok(Self { index, arena, saved, advice: None, blocker: None, tried, picks, report: None, shown })
+        Ok(Self { index, arena, saved, advice: None, blocker: None, tried, picks, report: None, shown, trial: None })
     }
 
     fn looks_like(&self, other: &Self) -> bool {
@@ -148,8 +152,15 @@ impl Session {
         }
         if saved.step == session.open.saved.step && saved.order == session.open.saved.order {
             session.open.saved.is_helped = saved.is_helped;
-            let moves = saved.moves.into_iter().map(Press::Move);
-            moves.chain(saved.answers).take(2 * MOVES_MAX).for_each(|press| session.handle(press));
+            let (moves, mut cases) = (saved.moves.into_iter().map(Press::Move), Vec::new());
+            for (level, table) in saved.tables {
+                let decided = table.into_iter().enumerate().filter_map(|(case, choice)| Some((case, choice?)));
+                cases.extend(decided.map(|(case, choice)| Press::Decide { level, case, choice }));
+            }
+            moves.chain(cases).chain(saved.answers).take(2 * MOVES_MAX).for_each(|press| session.handle(press));
+            if session.game.table(index).is_some() {
+                session.resume_writing(saved.writing);
+            }
         }
         Ok(session)
     }
@@ -180,7 +191,19 @@ impl Session {
         match press {
             Press::Open(index) if index < self.game.steps.len() => self.open_step(index),
             Press::Demonstrate if self.is_graded => {}
-            Press::Open(_) | Press::Back => {}
+            Press::Move(_)
+            | Press::Rewind(_)
+            | Press::Hint
+            | Press::Attack
+            | Press::Watch
+            | Press::Blame(_)
+            | Press::Rewrite
+                if self.is_writing() =>
+            {
+                self.write(press);
+            }
+            Press::Open(_) | Press::Back | Press::Rewrite | Press::Watch | Press::Blame(_) => {}
+            Press::Decide { level, case, choice } => drop(self.decide(level, case, choice)),
             Press::Move(label) => self.make(label),
             Press::Rewind(count) => self.rewind(count),
             Press::Hint => self.hint(),
@@ -251,72 +274,26 @@ impl Session {
     }
 
     fn rewind(&mut self, count: usize) {
-        let Saved { mut moves, is_helped, order, .. } = self.open.saved.clone();
+        let Saved { mut moves, is_helped, order, writing, .. } = self.open.saved.clone();
         moves.truncate(count);
         self.open_step(self.open.index);
         self.open.saved.is_helped = is_helped && count > 0;
         self.open.saved.moves = moves;
         self.open.saved.order = order;
+        self.open.saved.writing.failures = writing.failures;
     }
 
     fn hint(&mut self) {
         let Some(level) = self.playing() else { return };
         let OpenStep { arena, saved, advice, .. } = &self.open;
         let is_second = matches!(advice, Some(Advice::Winnable { .. } | Advice::Hopeless { .. }));
-        let advice = match level.can_be_won(&**arena).then(|| arena.solve(&saved.moves)) {
-            None => Advice::Hopeless { is_said: is_second },
-            Some(Solution::Moves(way)) => {
-                Advice::Winnable { moves: way.len(), next: way.into_iter().next().filter(|_| is_second) }
-            }
-            Some(Solution::Impossible(_)) => self.why_lost().unwrap_or(Advice::Unknown),
-            Some(Solution::Unknown) => Advice::Unknown,
+        let advice = if level.can_be_won(&**arena) {
+            Advice::on(&**arena, &saved.moves, is_second)
+        } else {
+            Advice::Hopeless { is_said: is_second }
         };
         self.open.saved.is_helped |= is_second;
         self.open.advice = Some(advice);
-    }
-
-    fn why_lost(&self) -> Option<Advice> {
-        let OpenStep { arena, saved, .. } = &self.open;
-        let at = arena.last_chance(&saved.moves)? + 1;
-        let frame = arena.frames(&saved.moves[..at])?.pop()?;
-        let earlier = frame.remarks.len().saturating_sub(REASONS_MAX);
-        let remarks = frame.remarks.into_iter().skip(earlier).map(|remark| (Some(remark.node), remark.words));
-        Some(Advice::Lost { at, why: frame.last_move.map(|words| (None, words)).into_iter().chain(remarks).collect() })
-    }
-
-    fn demonstrate(&mut self) {
-        let press = match self.screen().task {
-            Task::Play { .. } => match self.open.arena.solve(&self.open.saved.moves) {
-                Solution::Moves(way) => way.into_iter().next().map(Press::Move),
-                _ if self.playing().is_some_and(|level| level.par.is_none()) => Some(Press::GiveUp),
-                _ => self.open.saved.moves.len().checked_sub(1).map(Press::Rewind),
-            },
-            Task::Point { harmless } => {
-                self.open.arena.servers().into_iter().find(|it| !harmless.contains(it)).map(Press::Point)
-            }
-            Task::Reason { options } => {
-                options.into_iter().find(|(_, is_wrong)| !is_wrong).map(|(id, _)| Press::Choose(id))
-            }
-            // The wrong options come first, so a class sees each of them fail.
-            Task::Repair { options, .. } => {
-                options.into_iter().find(|(_, result)| result.is_none()).map(|(id, _)| Press::Choose(id))
-            }
-            Task::Sheet { unseen: Some(id), .. } => Some(Press::Choose(id)),
-            Task::Sheet { .. } => {
-                let missing =
-                    self.game.options_at(self.open.index).into_iter().find(|id| !self.open.picks.contains(id));
-                Some(missing.map_or(Press::Attack, Press::Choose))
-            }
-            Task::Tour { .. } => self.open.shown.as_ref().map(|(_, at)| Press::Seek(at + 1)),
-            Task::Exam { .. } | Task::Won { .. } | Task::Called { .. } => match self.step() {
-                BoardStep::Exam(exam) => Some(Press::Choose(exam.right.clone())),
-                _ => None,
-            },
-        };
-        if let Some(press) = press {
-            self.open.saved.is_helped = true;
-            self.handle(press);
-        }
     }
 
     /// Handles a press that answers a question. Returns `None` if a reload doesn't have to repeat it.
@@ -326,7 +303,10 @@ impl Session {
             (Press::Point(node), BoardStep::Level(level)) => self.point(&level, *node),
             (Press::Choose(id), BoardStep::Level(level)) if self.is_pointing() => self.give_reason(&level, id),
             (Press::Choose(id), BoardStep::Level(level)) => self.repair(&level, id),
-            (Press::Choose(id), BoardStep::Sheet(_)) => self.fill_in(id),
+            // Until the sheet has held, a rule that has a table has to be written there.
+            (Press::Choose(id), BoardStep::Sheet(_)) if self.open.has_held() || self.game.table_of(id).is_none() => {
+                self.fill_in(id)
+            }
             (Press::Attack, BoardStep::Sheet(_)) => self.attack_sheet(),
             (Press::Choose(id), BoardStep::Exam(exam)) => {
                 let answer = exam.answers.iter().find(|answer| answer.id == *id)?;
@@ -439,7 +419,11 @@ impl Session {
     }
 
     fn repair(&mut self, level: &Level, id: &str) -> Option<()> {
-        level.repair.as_ref().filter(|it| it.right == id || it.wrong.iter().any(|wrong| wrong == id))?;
+        level
+            .repair
+            .as_ref()
+            .filter(|it| it.table.is_none())
+            .filter(|it| it.right == id || it.wrong.iter().any(|wrong| wrong == id))?;
         self.is_won().then_some(())?;
         let (report, run) = self.gremlin().attack_option(self.open.index, id).ok()?;
         let run = run.or_else(|| self.gremlin().failed_attack(level, self.open.index, id));

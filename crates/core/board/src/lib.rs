@@ -6,6 +6,7 @@
 
 mod answers;
 mod arena;
+mod cases;
 mod check;
 pub mod format;
 pub mod frame;
@@ -19,10 +20,11 @@ mod stats;
 pub mod table;
 
 pub use arena::{AnyBoard, Arena, Attempt, MOVES_MAX, STATES_MAX, Script, Solution, actions_of};
+pub use cases::{RULES_MAX, is_written};
 pub use format::{Fault, Game};
 pub use game::{Opening, Reply, Request, Session};
 pub use order::{Difficulty, Order};
 pub use playable::{Event, Playable};
 pub use sandbox::Appraisal;
 pub use screen::{Press, Screen};
-pub use stats::{LevelStats, Stats};
+pub use stats::{LevelStats, RepairStats, Stats};

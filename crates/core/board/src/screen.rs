@@ -1,5 +1,7 @@
 //! What the page and a session say to each other. It has IDs, and the page finds their text in the lesson.
 
+use std::collections::BTreeMap;
+
 use quorum_kernel::{NodeId, Text};
 use serde::{Deserialize, Serialize};
 
@@ -26,12 +28,21 @@ pub enum Press {
     Point(NodeId),
     /// Picks an option for a blank or as a reason, or an exam's answer. Once the whole sheet has held, a wrong option is attacked at once.
     Choose(String),
-    /// Lets the gremlin attack the whole sheet.
+    /// Lets the gremlin attack the whole sheet, or a level's table.
     Attack,
     /// Goes to the position after this many moves of the run that's shown.
     Seek(usize),
     /// Opens a new position for one of the levels that have a generator.
     Generate(Order),
+    /// Decides a case of the table of the level with this index.
+    #[expect(missing_docs, reason = "they're indexes too")]
+    Decide { level: usize, case: usize, choice: u8 },
+    /// Lets the gremlin show its attack on the learner's table.
+    Watch,
+    /// Goes back to a table that has held, to try another one.
+    Rewrite,
+    /// Points at the case that's to blame for the run on the board.
+    Blame(usize),
 }
 
 /// Everything that the page shows.
@@ -71,6 +82,57 @@ pub struct Saved {
     /// What the generator was asked for, if the position is from there.
     #[serde(default)]
     pub order: Option<Order>,
+    /// The choices in each table so far, by the index of its level.
+    #[serde(default)]
+    pub tables: BTreeMap<usize, Vec<Option<u8>>>,
+    /// How far the learner has got with the level's table.
+    #[serde(default)]
+    pub writing: Writing,
+}
+
+/// The work on a level's table, besides its choices.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Writing {
+    /// What the learner is asked.
+    pub stage: Stage,
+    /// The table that the gremlin has attacked last.
+    pub judged: Vec<u8>,
+    /// The learner's own attack on it.
+    pub moves: Vec<String>,
+    /// The cases that they have blamed, in order. Unless they're still asked, the last one was right.
+    pub blamed: Vec<usize>,
+    /// How many of their tables have failed.
+    pub failures: u8,
+}
+
+/// What a learner is asked while they write a rule.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Stage {
+    /// Decide each case.
+    #[default]
+    Deciding,
+    /// Break your rule from the gremlin's position.
+    Breaking,
+    /// Point at the case that's to blame.
+    Blaming,
+    /// The rule holds.
+    Held,
+    /// Point at the case that another rule gets wrong.
+    Quiz,
+    /// They have found that case.
+    Passed,
+}
+
+impl Screen {
+    /// The moves that *Undo* takes back.
+    pub fn moves(&self) -> &[String] {
+        if self.saved.writing.stage == Stage::Breaking { &self.saved.writing.moves } else { &self.saved.moves }
+    }
+
+    /// What the checker says about the learner's position.
+    pub fn advice(&self) -> Option<&Advice> {
+        if let Task::Play { advice, .. } | Task::Write { advice, .. } = &self.task { advice.as_ref() } else { None }
+    }
 }
 
 impl Saved {
@@ -117,6 +179,19 @@ pub enum Task {
         report: Option<Report>,
         /// The wrong option that the learner has to see before they go on.
         unseen: Option<String>,
+    },
+    /// The level is won. Write a rule as a table. [`Saved::writing`] has the rest.
+    Write {
+        /// Whether the win and the table earn the gold medal.
+        is_gold: bool,
+        /// The rule's ID.
+        rule: String,
+        /// The gremlin's report on the last table.
+        report: Option<Report>,
+        /// What the checker says about the learner's attack on it.
+        advice: Option<Advice>,
+        /// Whether that attack has no move left.
+        is_over: bool,
     },
     /// Fill in all blanks.
     Sheet {
@@ -188,6 +263,8 @@ pub struct RuleView {
     pub option: Option<String>,
     /// The IDs of the options that can be put there now.
     pub choices: Vec<String>,
+    /// If it's to be written as a table now: the index of the level that has the table.
+    pub table: Option<usize>,
     /// Whether it's final, and has its textbook name.
     pub is_earned: bool,
     /// Whether this is the first step that shows it.
@@ -201,6 +278,8 @@ pub struct Report {
     pub option: Option<String>,
     /// The indexes of the levels whose attacks it has repeated without success.
     pub survived: Vec<usize>,
+    /// The ID of the position in which it has won.
+    pub position: Option<String>,
     /// How it has ended.
     pub verdict: Verdict,
 }
@@ -212,6 +291,8 @@ pub enum Verdict {
     Repeated(usize),
     /// A search has found an attack.
     Found,
+    /// A search has found a run that gets stuck.
+    Stuck,
     /// Its searches have seen all of these positions, and found nothing.
     Holds(usize),
     /// A search has given up.

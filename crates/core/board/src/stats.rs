@@ -2,7 +2,8 @@
 
 use crate::{
     AnyBoard, Opening, Press, Session, Solution,
-    format::{Blocker, BoardStep, Fault, Game, Level, TourStop},
+    format::{Blocker, BoardStep, Fault, Game, Level, RuleRepair, TourStop},
+    game::writing::decisions,
     screen::{Saved, Task},
 };
 
@@ -15,6 +16,19 @@ pub struct Stats {
     pub decisions: u32,
     /// Its levels, in order.
     pub levels: Vec<LevelStats>,
+    /// Its repairs, in order.
+    pub repairs: Vec<RepairStats>,
+}
+
+/// Figures about a repair.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RepairStats {
+    /// The ID of its level.
+    pub id: String,
+    /// How many rules the learner can choose or write.
+    pub rules: usize,
+    /// How many of those hold.
+    pub hold: usize,
 }
 
 /// Figures about a level.
@@ -56,7 +70,11 @@ impl Game {
                 for rule in &sheet.rules {
                     let offered = rule.options.iter().filter(|option| !option.early).count();
                     let own = rule.options.iter().filter(|option| right.contains(&option.id));
-                    way.extend(own.map(|option| (Press::Choose(option.id.clone()), offered)));
+                    for option in own {
+                        way.extend(
+                            self.fill_in(&option.id).unwrap_or(vec![(Press::Choose(option.id.clone()), offered)]),
+                        );
+                    }
                 }
                 way.push((Press::Attack, 1));
                 way.extend(self.never_broken(index).map(|id| (Press::Choose(id.clone()), 1)));
@@ -72,6 +90,13 @@ impl Game {
             }
             BoardStep::Exam(exam) => vec![(Press::Choose(exam.right.clone()), exam.answers.len())],
         })
+    }
+
+    /// The presses that write an option's rule, if it has a table.
+    fn fill_in(&self, option: &str) -> Option<Vec<(Press, usize)>> {
+        let (level, cases) = self.right_table(option)?;
+        let choices = self.table(level)?.1.choices.len();
+        Some(decisions(level, &cases).into_iter().map(|press| (press, choices)).collect())
     }
 
     fn way_through(
@@ -98,7 +123,14 @@ impl Game {
         let press =
             |(count, label): (usize, &String)| (Press::Move(label.clone()), arena.attempt(&moves[..count]).outcomes);
         let mut way: Vec<_> = moves.iter().enumerate().map(press).collect();
-        if let Some(repair) = &level.repair {
+        if let Some((repair, table)) = level.table() {
+            way.extend(
+                self.fill_in(&repair.right).into_iter().flatten().chain([(Press::Attack, 1), (Press::Attack, 1)]),
+            );
+            let mut session = Session::open(board, opening)?;
+            way.iter().for_each(|(press, _)| session.press(press.clone()));
+            way.extend(session.guilty().first().map(|(case, _)| (Press::Blame(*case), table.cases())));
+        } else if let Some(repair) = &level.repair {
             way.push((Press::Choose(repair.right.clone()), 1 + repair.wrong.len()));
             way.extend(repair.wrong.first().map(|id| (Press::Choose(id.clone()), repair.wrong.len())));
         }
@@ -119,6 +151,14 @@ impl Game {
                 let arena = self.arena(board, index).map_err(|fault| (index, fault))?;
                 let random_wins = arena.random_wins(Stats::RANDOM_GAMES);
                 stats.levels.push(LevelStats { id: level.id.clone(), par: level.par, random_wins });
+                let (rules, hold) = match &level.repair {
+                    Some(RuleRepair { table: Some(table), .. }) => {
+                        (table.rules(), table.all().filter(|cases| table.name_of(cases).is_some()).count())
+                    }
+                    Some(repair) => (1 + repair.wrong.len(), 1),
+                    None => continue,
+                };
+                stats.repairs.push(RepairStats { id: level.id.clone(), rules, hold });
             }
         }
         Ok(stats)

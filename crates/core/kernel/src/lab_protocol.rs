@@ -3,8 +3,8 @@
 use core::{hash::Hash, ops::RangeInclusive};
 
 use crate::{
-    BadChoice, Choice, Endurance, Kinds, Members, Monitor, NodeId, NodeRef, Options, Protocol, ProtocolCondition, Rule,
-    SearchPlan, Setting, Spec, StableHasher, Text, TraceEvent, World,
+    BadChoice, CaseTable, Choice, Endurance, Kinds, Members, Monitor, NodeId, NodeRef, Options, Protocol,
+    ProtocolCondition, Rule, SearchPlan, Setting, Spec, StableHasher, Text, TraceEvent, World,
     inspect::{
         self, Arrangement, Board, Chart, ChartInfo, Face, Field, LanesInfo, Load, Look, PictureInfo, Ring, Slot,
         Stroke, StrokeKind, Tally, TimerPurpose,
@@ -53,6 +53,8 @@ pub trait LabProtocol: Spec + Inspect {
     const DEFAULT_SIZE: Members = Members { servers: 3, clients: 1 };
     /// What people can set besides the cluster's size. The text catalog has the names: `raft-setting-{id}`.
     const SETTINGS: &'static [Setting] = &[];
+    /// The rules that a game can have its learners write as tables.
+    const CASES: &'static [CaseTable] = &[];
     /// Settings whose values have names: the setting's ID, and the text IDs of its values' names in ascending order.
     const NAMED: &'static [(&'static str, &'static [&'static str])] = &[];
     /// Combinations of settings that sweeps of the correct protocol take turns with, besides the defaults.
@@ -97,7 +99,8 @@ pub trait LabProtocol: Spec + Inspect {
         if choice.program.is_some() && !Self::RUNS_PROGRAMS {
             return Err(BadChoice::Program);
         }
-        Setting::check(Self::SETTINGS, &choice.options)?;
+        let cases = Self::CASES.iter().flat_map(CaseTable::settings);
+        Setting::check(&Vec::from_iter(Self::SETTINGS.iter().copied().chain(cases)), &choice.options)?;
         let mut config = Self::correct(choice)?;
         for id in crate::joined_ids(choice.mutant.as_deref()) {
             let mutant = Self::MUTANTS.iter().find(|mutant| mutant.id == id);

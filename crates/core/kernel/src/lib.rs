@@ -7,6 +7,7 @@
 mod action;
 mod apply;
 mod budget;
+mod case_table;
 mod choice;
 mod condition;
 mod constraints;
@@ -44,6 +45,7 @@ mod world;
 pub use action::{Action, ActionKind, Refusal, Step, TraceEvent};
 pub use apply::{Trace, crash_points};
 pub use budget::{Budget, Fault, UNLIMITED};
+pub use case_table::CaseTable;
 pub use choice::{BadChoice, Choice, Options, Setting, joined_ids};
 pub use condition::{CommonCondition, Condition};
 pub use constraints::{Constraint, Constraints};

@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use crate::games;
 
-type CheckGame = fn(AnyBoard, &Lesson, &Game) -> Vec<LessonFault>;
+type CheckGame = fn(&'static ProtocolInfo, AnyBoard, &Lesson, &Game) -> Vec<LessonFault>;
 
 /// Any protocol, as lessons see it.
 #[derive(Clone, Debug)]

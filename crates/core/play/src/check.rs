@@ -47,7 +47,7 @@ pub fn check(
 ) -> Result<Vec<LessonFault>, LessonFault> {
     if let Some(game) = lesson.game() {
         let (board, check) = (protocol.board()?, protocol.check_game.expect("a board comes with its check"));
-        return Ok(check(board, lesson, &game));
+        return Ok(check(protocol.info, board, lesson, &game));
     }
     if lesson.student_copy {
         return Err(LessonFault::new("student-copy", Text::new("check-student-copy")));

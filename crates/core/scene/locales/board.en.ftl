@@ -146,6 +146,35 @@ board-repair = Now repair it. The gremlin will attack your rule.
 board-why-not = Why not the other rule?
 board-repeated = Your own attack from level { $number } still works.
 board-found = The gremlin has found an attack.
+board-stuck = Too strict: the gremlin gets it stuck.
+table-decide = Write the rule: tap to decide each case.
+table-open = undecided
+table-case = { $case }: { $choice }
+table-cases-left = Cases left: { $count }
+table-change = Change a case
+table-broken = Your rule can be broken. Your turn!
+table-watch = Let the gremlin do it
+table-blame = Broken. Which case let that happen?
+table-stuck = Too strict. Which case is in the way?
+table-point = Tap the case that’s to blame.
+table-tell = Tell me which
+table-innocent = That case isn’t to blame. Which one came up in this run?
+table-for-gold = Gold allows two rules that fail, and no wrong guess.
+table-at-start = At the start:
+table-guilty = That’s the case. Change your rule.
+table-holds = Your rule holds!
+table-odds = { $count ->
+    [one] Of { $all } possible tables, only yours holds.
+   *[other] Of { $all } possible tables, only { $count } hold.
+}
+table-holds-too = It holds, and it isn’t the usual rule!
+table-in-words = Your table, in words
+table-usual-next = The next levels use the usual one:
+table-one-more = Now catch a wrong rule
+table-quiz = Here, one case is decided differently. Which?
+table-point-other = This is your table. Tap the case that the run gets wrong.
+table-passed = Right. Your rule prevents that.
+table-rewrite = Try another rule
 board-other-falls = Here’s how that other rule breaks.
 board-alone = Even with all other rules right, this one breaks.
 board-holds = That stops your attack.

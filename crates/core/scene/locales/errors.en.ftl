@@ -181,6 +181,13 @@ level-other-rule = “{ $id }” isn’t an option of the rule “{ $rule }”. 
 level-no-step = The lesson has no step “{ $id }”. Use the ID of one of its steps.
 level-early-option = “{ $id }” is the right option on the whole sheet, so it has to be offered there. Remove `early`.
 level-option-survives = The gremlin finds no attack on “{ $id }”. Add a position in which it fails to its repair’s `attacks`, or remove the option.
+table-fails-sweep = the table “{ $rule }” breaks “{ $property }” in the random run with seed { $seed }. Remove it from “holds”, and add a position that refutes it
+table-falls = the table “{ $rule }” falls in the position “{ $id }”: { $way }. Remove it from “holds”, or correct that position
+table-survives = the gremlin finds no attack on the table “{ $rule }”. Add a position that refutes it to “attacks”, or list it in “holds” if it’s right
+table-tempting-holds = this table is listed in “holds” too. Choose one that fails
+table-lacks-right = there’s no table for “{ $id }”, which is the repair’s right option. Add the one that says the same
+table-unreadable = “{ $text }” isn’t a table. Write one choice for each of the { $count } cases, row by row. The choices are { $choices }
+table-too-large = { $cases } cases with { $choices } choices each allow more than { $max } rules, which are too many to try. Remove a row, a column or a choice. A case that you leave out follows the paper
 level-option-falls = The right rules fall to the gremlin’s attack: { $way }. Change the rules, or the position in which it attacks.
 level-other-answers = Only the right answer may be possible, but { $count ->
         [0] none of the answers can happen

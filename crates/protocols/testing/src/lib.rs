@@ -1,5 +1,5 @@
 //! The tests that every family gets from [`standard_tests!`], and helpers for its own: scripts ([`scripted`]), small
-//! searches ([`search`]) and random numbers ([`random`]).
+//! searches ([`search`]) and random [`walks`].
 #![allow(missing_docs, reason = "a comment that repeats a name helps nobody")]
 
 pub mod audit;
@@ -17,6 +17,7 @@ pub mod texts;
 pub mod timed;
 pub mod variants;
 pub mod violations;
+pub mod walks;
 
 /// Adds the standard tests for each protocol of a family: `standard_tests!(quorum_raft);`.
 ///

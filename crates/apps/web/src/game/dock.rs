@@ -11,15 +11,16 @@ use yew::{Callback, Html, html};
 
 use super::{
     GameSession,
+    cases::{Cases, Tap},
     rules::{choice, option_choice},
-    talk::{Words, line, sentence},
+    words::{Words, line, sentence},
 };
 use crate::{t, widgets::on_single_click};
 
-struct Dock<'a> {
-    words: Words<'a>,
-    press: &'a Callback<Press>,
-    has_hints: bool,
+pub struct Dock<'a> {
+    pub words: Words<'a>,
+    pub press: &'a Callback<Press>,
+    pub has_hints: bool,
 }
 
 /// `on_next` leaves a finished step.
@@ -29,6 +30,9 @@ pub fn dock(words: Words<'_>, session: &GameSession, is_settled: bool, on_next: 
     let take_back = || dock.button("take-back", t!("board-take-back"), Press::Rewind(screen.saved.moves.len()), true);
     let again = || dock.button("again", t!("board-again"), Press::Rewind(0), true);
     let (card, buttons) = match &screen.task {
+        Task::Write { rule, report: Some(_), advice, is_over, .. } => {
+            dock.writing(rule, dock.advice(None, *is_over, advice.as_ref()))
+        }
         _ if !is_settled && screen.replay.is_none() => (Html::default(), dock.play_buttons(false)),
         Task::Play { miss, is_over, advice } => {
             (dock.advice(miss.as_deref(), *is_over, advice.as_ref()), dock.play_buttons(true))
@@ -53,6 +57,7 @@ pub fn dock(words: Words<'_>, session: &GameSession, is_settled: bool, on_next: 
             let why_not = unseen.as_ref().map(|id| dock.why_not(id, t!("board-why-not")));
             (dock.repair(rule, options, report.as_ref()), html! { <>{ again() }{ for why_not }</> })
         }
+        Task::Write { rule, .. } => dock.writing(rule, Html::default()),
         Task::Sheet { report, unseen } => dock.sheet(report.as_ref(), unseen.as_deref()),
         Task::Tour { is_waiting, .. } => {
             // While a part is playing, the button skips to its end.
@@ -90,7 +95,7 @@ fn note(text: Option<Html>) -> Html {
     text.map(|text| html! { <p class="advice">{ text }</p> }).unwrap_or_default()
 }
 
-fn main_button(action: &'static str, words: String, on_press: Callback<()>) -> Html {
+pub fn main_button(action: &'static str, words: String, on_press: Callback<()>) -> Html {
     html! { <button key={action} class="key main" data-action={action} data-main={action} onclick={on_single_click(on_press)}>{ words }</button> }
 }
 
@@ -101,7 +106,7 @@ fn survival(report: &Report) -> Option<Html> {
 }
 
 impl Dock<'_> {
-    fn button(&self, action: &'static str, words: String, press: Press, is_enabled: bool) -> Html {
+    pub fn button(&self, action: &'static str, words: String, press: Press, is_enabled: bool) -> Html {
         // A double click on Undo takes back two moves, but a call or a second hint can cost the medal.
         let is_harmless = matches!(press, Press::Rewind(_));
         let on_press = self.press.reform(move |()| press.clone());
@@ -132,7 +137,9 @@ impl Dock<'_> {
 
     fn advice(&self, miss: Option<&str>, is_over: bool, advice: Option<&Advice>) -> Html {
         let section = self.words.section();
-        let hint = section.map(|section| line(&section.hint)).unwrap_or_default();
+        // The level's hint isn't about the gremlin's positions.
+        let is_level = matches!(self.words.screen.task, Task::Play { .. });
+        let hint = section.filter(|_| is_level).map(|section| line(&section.hint)).unwrap_or_default();
         let miss = section.zip(miss).and_then(|(section, id)| section.misses.iter().find(|aside| aside.id == id));
         note(match advice {
             None if let Some(aside) = miss => Some(line(&aside.text)),
@@ -191,7 +198,11 @@ impl Dock<'_> {
     fn sheet(&self, report: Option<&Report>, unseen: Option<&str>) -> (Html, Html) {
         let rules = &self.words.screen.rules;
         let Some(report) = report else {
-            return match rules.iter().filter(|rule| rule.option.is_none() && !rule.choices.is_empty()).count() {
+            return match rules
+                .iter()
+                .filter(|rule| rule.option.is_none() && (rule.table.is_some() || !rule.choices.is_empty()))
+                .count()
+            {
                 0 if self.words.screen.is_done => (Html::default(), Html::default()),
                 0 => {
                     (Html::default(), main_button("attack", t!("board-attack"), self.press.reform(|()| Press::Attack)))
@@ -207,7 +218,9 @@ impl Dock<'_> {
             let reopen = |id| self.button("break-rule", t!("board-break-rule"), Press::Choose(id), true);
             let button = match unseen {
                 Some(id) => Some(self.why_not(id, t!("board-last-rule"))),
-                None => rules.iter().find_map(|rule| rule.option.clone()).map(reopen),
+                None => {
+                    rules.iter().find_map(|rule| rule.option.clone().filter(|id| rule.choices.contains(id))).map(reopen)
+                }
             };
             return (survival(report).unwrap_or_default(), button.unwrap_or_default());
         };
@@ -215,6 +228,10 @@ impl Dock<'_> {
             let is_blamed = report.option.as_ref() == Some(id);
             option_choice(self.words, id, is_blamed.then_some(false), is_blamed, self.press)
         };
+        if let Some(cases) = rule.table.and_then(|level| Cases::of(self.words, level)) {
+            let table = cases.foldable(Tap::Decides(self.press));
+            return (html! { <div class="repair"><h2>{ t!("board-alone") }</h2>{ table }</div> }, Html::default());
+        }
         let card = html! {
             <div class="repair">
                 <h2>{ t!("board-alone") }</h2>

@@ -13,10 +13,13 @@ use crate::{
 };
 
 /// The medal for a finished level. One that can't be won is gold if the learner has pointed at the right server at once.
+/// One with a table also needs that to be written without guessing.
 pub fn medal(step: &Step, progress: &SavedProgress) -> Option<Medal> {
-    let par = step.level().filter(|_| progress.has(step.id()))?.par;
+    let level = step.level().filter(|_| progress.has(step.id()))?;
+    let (par, is_right) = (level.par, progress.first_answers.get(step.id()) == Some(&true));
     Some(match (par, progress.best.get(step.id())) {
-        (None, _) if progress.first_answers.get(step.id()) == Some(&true) => Medal::Gold,
+        (None, _) if is_right => Medal::Gold,
+        _ if level.table().is_some() && !is_right => Medal::Solved,
         (_, Some(best)) => Medal::of(*best, par),
         _ => Medal::Solved,
     })

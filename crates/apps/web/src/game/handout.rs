@@ -13,8 +13,9 @@ use yew::{Html, html};
 
 use super::{
     BoardProgram,
+    cases::{Cases, Tap},
     rules::rule_list,
-    talk::{Words, line, sentence},
+    words::{Words, line, sentence},
 };
 use crate::{files::LessonFiles, game::board::still, t, widgets::Styled};
 
@@ -112,6 +113,9 @@ fn questions(words: Words<'_>, with_answers: bool) -> Html {
     match &game.steps[index] {
         BoardStep::Level(level) => {
             let repair = level.repair.as_ref().and_then(|repair| {
+                if repair.table.is_some() {
+                    return table(words, index, with_answers);
+                }
                 let ask =
                     html! { <><b>{ t!("board-repair") }</b>{ " " }{ blank(&game.option(&repair.right)?.0.id) }</> };
                 let options = Vec::from_iter(repair.wrong.iter().chain([&repair.right]));
@@ -130,6 +134,9 @@ fn questions(words: Words<'_>, with_answers: bool) -> Html {
         BoardStep::Sheet(_) => {
             let right = game.options_at(index);
             let ask = |rule: &RuleView| {
+                if let Some(table) = rule.table.and_then(|level| table(words, level, with_answers)) {
+                    return table;
+                }
                 question(words, blank(&rule.id), rule.choices.iter().collect(), with_answers.then_some(&right))
             };
             words.screen.rules.iter().map(ask).collect()
@@ -141,6 +148,27 @@ fn questions(words: Words<'_>, with_answers: bool) -> Html {
         }
         BoardStep::Tour(_) => Html::default(),
     }
+}
+
+/// The table of the level with this index. The answer key fills it in, and says each rule that holds in words.
+fn table(words: Words<'_>, level: usize, with_answers: bool) -> Option<Html> {
+    let ((repair, table), mut cases) = (words.lesson.steps[level].level()?.table()?, Cases::of(words, level)?);
+    if with_answers {
+        cases.choices = repair.right_cases()?.into_iter().map(Some).collect();
+    }
+    let others = table.holds.keys().filter(|id| **id != repair.right);
+    let rule = |id: &String| {
+        Some(
+            html! { <li data-right={id.clone()}>{ words.with_option(id)? }<blockquote>{ line(&words.option(id)?.why) }</blockquote></li> },
+        )
+    };
+    Some(html! {
+        <div class="paper-question">
+            <p>{ cases.ask() }{ " " }<b>{ cases.legend() }</b></p>
+            { cases.draw(Tap::Nothing) }
+            if with_answers { <ul>{ for [&repair.right].into_iter().chain(others).filter_map(rule) }</ul> }
+        </div>
+    })
 }
 
 /// Only the answer key knows what's `right`.

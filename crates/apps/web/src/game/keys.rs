@@ -8,7 +8,7 @@ use yew::{Callback, hook, use_effect_with, use_mut_ref};
 
 use crate::game::GameSession;
 
-const MOVES: &str = ".playfield .move:enabled, .choice";
+const MOVES: &str = ".playfield .move:enabled, .choice, button.case:enabled";
 const ELSEWHERE: &str = "dialog[open], #screen-menu:popover-open, input:focus, select:focus, textarea:focus";
 
 /// What a lecturer's keys need besides the game.
@@ -76,7 +76,7 @@ fn all(selector: &str) -> impl Iterator<Item = HtmlElement> {
 
 /// Returns whether the key belongs to the game.
 fn handle(key: &str, is_command: bool, screen: &Screen, press: &Callback<Press>) -> bool {
-    let moves = screen.saved.moves.len();
+    let moves = screen.moves().len();
     match (key, is_command) {
         ("z", true) if screen.replay.is_none() && moves > 0 => press.emit(Press::Rewind(moves - 1)),
         ("ArrowRight" | "ArrowDown", false) => move_focus(1),

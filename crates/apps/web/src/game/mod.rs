@@ -3,6 +3,7 @@
 mod bar;
 mod board;
 mod by_hand;
+mod cases;
 mod dock;
 mod ending;
 mod handout;
@@ -14,6 +15,8 @@ mod session;
 mod talk;
 mod view;
 mod watch;
+mod words;
+mod writing;
 
 pub use by_hand::{ByHandPage, RunSource};
 pub use ending::practice_href;
@@ -23,6 +26,6 @@ pub use program::BoardProgram;
 pub use rules::choice;
 pub use session::{GameSession, new_order};
 pub use session::{Storing, use_game};
-pub use talk::sentence;
 pub use view::GameView;
 pub use watch::Watch;
+pub use words::sentence;

@@ -2,18 +2,21 @@
 
 use quorum_board::{
     Press,
-    screen::{RuleView, Task, Verdict},
+    screen::{RuleView, Stage, Task, Verdict},
 };
 use yew::{Callback, Html, classes, html};
 
-use super::talk::{Words, line, sentence};
+use super::{
+    cases::{Cases, Tap},
+    words::{Words, line, sentence},
+};
 use crate::{
     board::art,
     t,
     widgets::{draw_icon, on_single_click},
 };
 
-fn textbook_name(words: Words<'_>, rule: &RuleView) -> Option<Html> {
+pub fn textbook_name(words: Words<'_>, rule: &RuleView) -> Option<Html> {
     let name = words.sheet()?.note(&rule.id)?.text.get(1..).filter(|name| rule.is_earned && !name.is_empty())?;
     Some(html! { <>{ " " }<span class="textbook">{ line(name) }</span></> })
 }
@@ -22,19 +25,27 @@ fn textbook_name(words: Words<'_>, rule: &RuleView) -> Option<Html> {
 pub fn rule_list(words: Words<'_>) -> Html {
     let remarks = words.screen.frames.last().map_or(&[][..], |frame| &frame.remarks);
     let lit = match &words.screen.task {
-        Task::Repair { rule, report: None, .. } => Some(rule),
+        Task::Repair { rule, .. } | Task::Write { rule, .. } => Some(rule),
+        Task::Sheet { report: Some(report), .. } => words
+            .screen
+            .rules
+            .iter()
+            .find(|rule| rule.option.is_some() && rule.option == report.option)
+            .map(|rule| &rule.id),
         // Such a game has no repair that names the weak rule.
         Task::Won { .. } if words.lesson.sheet.is_some() && words.screen.replay.is_none() => {
             words.screen.rules.iter().find(|rule| !rule.is_earned).map(|rule| &rule.id)
         }
         _ => remarks.iter().find(|remark| remark.is_refusal).or(remarks.last()).map(|remark| &remark.rule),
     };
+    let is_breaking = words.screen.saved.writing.stage == Stage::Breaking;
     let item = |rule: &RuleView| {
         html! {
             <li key={rule.id.clone()} class={classes!((lit == Some(&rule.id)).then_some("lit"))} data-rule={rule.id.clone()}>
                 if rule.is_new { <span class="new">{ t!("board-rule-new") }</span>{ " " } }
                 { sentence(words.sheet(), &rule.id, rule.option.as_deref()) }
                 { for textbook_name(words, rule) }
+                { for rule.table.filter(|_| is_breaking).and_then(|level| Cases::of(words, level)).map(|it| it.draw(Tap::Nothing)) }
             </li>
         }
     };
@@ -75,6 +86,9 @@ pub fn whole_sheet(words: Words<'_>, press: &Callback<Press>) -> Option<Html> {
     let item = |rule: &RuleView| {
         let ids = words.shuffled(rule.choices.iter().filter(|_| !holds));
         let option = |id: &String| option_choice(words, id, None, rule.option.as_ref() == Some(id), press);
+        if let Some(cases) = rule.table.and_then(|level| Cases::of(words, level)) {
+            return html! { <li key={rule.id.clone()} data-rule={rule.id.clone()}><p>{ cases.ask() }</p>{ cases.draw(Tap::Decides(press)) }</li> };
+        }
         let filled = rule.option.as_deref().filter(|_| holds);
         html! {
             <li key={rule.id.clone()} data-rule={rule.id.clone()}>

@@ -292,16 +292,14 @@ impl Connection {
 /// What a screen adds to the hand-in.
 fn work_in(screen: &Screen) -> StepWork {
     let call = matches!(screen.task, Task::Called { .. }).then(|| StepWork::CALL.to_owned());
-    let has_hint = matches!(
-        screen.task,
-        Task::Play { advice: Some(Advice::Winnable { .. } | Advice::Lost { .. } | Advice::Hopeless { .. }), .. }
-    );
+    let has_hint =
+        matches!(screen.advice(), Some(Advice::Winnable { .. } | Advice::Lost { .. } | Advice::Hopeless { .. }));
     let won = if is_won(screen) { StepWork::of_moves(&screen.saved.moves) } else { StepWork::default() };
     StepWork { first_answer: screen.saved.reason().cloned().or(call), hint: has_hint || screen.saved.is_helped, ..won }
 }
 
 fn is_won(screen: &Screen) -> bool {
-    matches!(screen.task, Task::Won { blocker: None, .. } | Task::Repair { .. })
+    matches!(screen.task, Task::Won { blocker: None, .. } | Task::Repair { .. } | Task::Write { .. })
 }
 
 /// The progress that a screen shows.

@@ -1,104 +1,18 @@
 //! The text above the board: a level's goal and story, and then how it has turned out.
 
 use quorum_board::{
-    Press, Screen,
-    format::Blocker,
+    Press,
     screen::{Report, Task, Verdict},
 };
-use quorum_kernel::NodeId;
-use quorum_lesson::{
-    Lesson,
-    prose::{Block, Choice, Prose, Section, plain},
-};
+use quorum_lesson::prose::Section;
 use yew::{Html, classes, html};
 
+use super::words::{Talk, Words, line};
 use crate::{
     board::art,
-    lesson::ProseRenderer,
     t,
     widgets::{Medal, draw_medal},
 };
-
-/// A game's text, for the open step.
-#[derive(Clone, Copy)]
-pub struct Words<'a> {
-    pub lesson: &'a Lesson,
-    pub prose: &'a Prose,
-    pub screen: &'a Screen,
-    /// It decides the order of options and answers.
-    pub seed: u32,
-    /// Whether the grader judges calls, and the page doesn't know a level's par.
-    pub is_graded: bool,
-}
-
-impl<'a> Words<'a> {
-    pub(super) fn section(self) -> Option<&'a Section> {
-        self.prose.section(&self.screen.saved.step)
-    }
-
-    /// The section with the rules' sentences and their options.
-    pub(super) fn sheet(self) -> Option<&'a Section> {
-        self.prose.section(self.lesson.sheet_id()?)
-    }
-
-    /// The sentence of an option's rule, with that option in its blank.
-    pub(super) fn with_option(self, id: &str) -> Option<Html> {
-        let game = self.lesson.game()?;
-        Some(sentence(self.sheet(), &game.option(id)?.0.id, Some(id)))
-    }
-
-    /// An option as the reason why a level can't be won.
-    pub(super) fn reason(self, id: &str) -> Option<Html> {
-        Some(html! { <>{ t!("board-reasons") }{ " " }{ self.with_option(id)? }</> })
-    }
-
-    /// Whether the open level can't be won because a server is down.
-    pub(super) fn blocker_is_down(self) -> bool {
-        self.lesson.steps[self.screen.step].level().is_some_and(|level| level.blocker == Blocker::IsDown)
-    }
-
-    /// Asks what would happen if this server didn't stop the learner.
-    pub(super) fn what_if(self, node: NodeId) -> String {
-        if self.blocker_is_down() { t!("board-what-if-back", node = node) } else { t!("board-what-if", node = node) }
-    }
-
-    pub(super) fn option(self, id: &str) -> Option<&'a Choice> {
-        self.sheet()?.question.as_ref()?.choice(id)
-    }
-
-    pub(super) fn shuffled(self, ids: impl Iterator<Item = &'a String>) -> Vec<&'a String> {
-        let mut ids: Vec<_> = ids.collect();
-        quorum_kernel::CompactSort::compact_sort_by_key(&mut ids[..], |id| quorum_kernel::digest(&(self.seed, id)));
-        ids
-    }
-}
-
-pub(super) fn line(blocks: &[Block]) -> Html {
-    ProseRenderer::default().line(blocks)
-}
-
-/// How a rule's text marks its blank.
-const BLANK: &str = "___";
-
-/// A rule's sentence with an option in its blank.
-pub fn sentence(sheet: Option<&Section>, rule: &str, option: Option<&str>) -> Html {
-    let text = sheet.and_then(|sheet| sheet.note(rule)?.text.get(..1)).map(plain).unwrap_or_default();
-    let Some((before, after)) = text.split_once(BLANK) else { return text.into() };
-    let blank = match option.and_then(|id| sheet?.question.as_ref()?.choice(id)) {
-        Some(choice) => html! { <b>{ line(&choice.text) }</b> },
-        None => html! { <span class="blank" role="img" aria-label={t!("board-blank")} /> },
-    };
-    html! { <>{ before.to_owned() }{ blank }{ after.to_owned() }</> }
-}
-
-/// A heading with its text, and a picture in front.
-#[derive(Default)]
-struct Talk {
-    picture: Html,
-    tone: Option<&'static str>,
-    heading: Html,
-    text: Html,
-}
 
 /// `is_settled` says whether the board has come to the end of the last move.
 pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Html {
@@ -109,6 +23,7 @@ pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Ht
         Task::Repair { report: Some(report), .. } | Task::Sheet { report: Some(report), .. } => {
             verdict(words, section, report)
         }
+        Task::Write { report: Some(report), is_gold, .. } => super::writing::talk(words, report, *is_gold),
         Task::Won { blocker: Some(node), .. } if words.screen.replay.is_some() => {
             Talk { heading: words.what_if(*node).into(), text: t!("board-what-if-about").into(), ..opening }
         }
@@ -133,6 +48,8 @@ pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Ht
             Talk { heading: t!("board-point").into(), text: t!("board-point-about").into(), ..opening }
         }
         Task::Won { is_gold, .. } | Task::Repair { is_gold, .. } => result(words, section, *is_gold),
+        // The medal depends on the table too.
+        Task::Write { .. } => Talk { picture: Html::default(), ..result(words, section, false) },
         Task::Tour { stop, .. } => stop.as_ref().and_then(|id| section.note(id)).map_or(opening, |note| {
             let (heading, text) = note.text.split_at(note.text.len().min(1));
             Talk { heading: line(heading), text: line(text), ..Talk::default() }
@@ -172,16 +89,21 @@ fn result(words: Words<'_>, section: &Section, is_gold: bool) -> Talk {
 }
 
 fn verdict(words: Words<'_>, section: &Section, report: &Report) -> Talk {
-    let reason = report.option.as_ref().and_then(|id| words.option(id)).map(|choice| line(&choice.why));
+    let table = words.screen.rules.iter().find(|rule| rule.option == report.option).and_then(|rule| rule.table);
+    let reason = match table.filter(|_| report.position.is_some()) {
+        Some(level) => super::writing::position_text(words, level, report).into_iter().next_back(),
+        None => report.option.as_ref().and_then(|id| words.option(id)).map(|choice| line(&choice.why)),
+    };
     let holds = matches!(report.verdict, Verdict::Holds(_));
     // A learner who has found the right option is only curious about this one.
     let is_aside = !holds && words.screen.is_done;
     let is_broken = words.screen.frames.last().is_some_and(|frame| frame.table.alarm.is_some());
     let heading = match report.verdict {
         Verdict::Unknown => t!("board-unknown"),
-        Verdict::Repeated(_) | Verdict::Found if is_aside => t!("board-other-falls"),
+        Verdict::Repeated(_) | Verdict::Found | Verdict::Stuck if is_aside => t!("board-other-falls"),
         Verdict::Repeated(index) => t!("board-repeated", number = index + 1),
         Verdict::Found => t!("board-found"),
+        Verdict::Stuck => t!("board-stuck"),
         Verdict::Holds(_) if report.option.is_none() => t!("board-sheet-holds"),
         Verdict::Holds(_) if is_broken => t!("board-holds-but"),
         Verdict::Holds(_) => t!("board-holds"),

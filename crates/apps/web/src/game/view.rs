@@ -9,7 +9,8 @@ use super::{
     GameSession,
     dock::dock,
     rules::{rule_list, whole_sheet},
-    talk::{Words, talk},
+    talk::talk,
+    words::Words,
 };
 use crate::{
     files::LessonFiles,

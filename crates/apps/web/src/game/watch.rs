@@ -13,7 +13,7 @@ use super::{
     BoardProgram,
     board::Board,
     rules::rule_list,
-    talk::{Words, line},
+    words::{Words, line},
 };
 use crate::{
     files::use_names,

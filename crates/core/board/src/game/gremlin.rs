@@ -9,6 +9,7 @@ use crate::{
     arena::Setup,
     format::{Blocker, BoardStep, Challenge, Fault, Game, Level},
     frame::Verb,
+    is_written,
     screen::{Report, Verdict},
 };
 
@@ -87,7 +88,7 @@ impl Level {
     /// The positions in which its repair is tested.
     pub fn challenges(&self) -> Vec<Challenge> {
         let more = self.repair.iter().flat_map(|repair| repair.attacks.iter().cloned());
-        [self.challenge()].into_iter().chain(more).collect()
+        self.table().is_none().then(|| self.challenge()).into_iter().chain(more).collect()
     }
 }
 
@@ -130,7 +131,8 @@ impl Gremlin<'_> {
         let (attack, options) =
             (self.attacks.get(&level.id)?, self.game.with_option(self.game.options_at(index), option));
         let arena = self.game.open(self.board, &level.challenge(), &options).ok()?;
-        let mut run = Run { moves: arena.repeat(attack).moves, arena: arena.into(), options };
+        let attempt = Some(arena.repeat(attack)).filter(|attempt| !attempt.is_won || level.table().is_none())?;
+        let mut run = Run { moves: attempt.moves, arena: arena.into(), options };
         run.moves.retain(|label| label != Verb::LetGo.word());
         run.moves.push(Verb::LetGo.word().to_owned());
         Some(run)
@@ -140,17 +142,36 @@ impl Gremlin<'_> {
     pub fn attack_sheet(&self, index: usize, picks: &[String]) -> Result<(Report, Option<Run>), Fault> {
         let right = self.game.options_at(index);
         let more = || self.game.whole_sheet().into_iter().flat_map(|sheet| sheet.attacks.clone());
-        let positions: Vec<_> = self.game.repaired(index).flat_map(|(_, it)| it.challenges()).chain(more()).collect();
+        let all: Vec<_> = self.game.repaired(index).flat_map(|(_, it)| it.challenges()).chain(more()).collect();
         // Bugs can hide each other, and a run with two of them shows the reason for neither. So it attacks one at a time.
         for option in picks.iter().filter(|id| !right.contains(id)) {
+            if let Some(level) = self.game.table_of(option).filter(|_| is_written(option)) {
+                let (report, run) = self.attack_table(level, &self.game.with_option(right.clone(), option))?;
+                if !matches!(report.verdict, Verdict::Holds(_)) {
+                    return Ok((Report { option: Some(option.clone()), ..report }, run));
+                }
+                continue;
+            }
             let own: Vec<_> = self.game.repairs_of(option, index).flat_map(Level::challenges).collect();
-            let own = &if own.is_empty() { positions.clone() } else { own.into_iter().chain(more()).collect() };
+            let own = &if own.is_empty() { all.clone() } else { own.into_iter().chain(more()).collect() };
             let (report, run) = self.attack(index, &self.game.with_option(right.clone(), option), &right, own)?;
             if run.is_some() {
                 return Ok((Report { option: Some(option.clone()), ..report }, run));
             }
         }
-        self.attack(index, picks, &right, &positions)
+        // A table is only made for the positions of its own level.
+        let sentences = picks.iter().filter(|id| !is_written(id));
+        let options = sentences.fold(right.clone(), |all, id| self.game.with_option(all, id));
+        let repaired = self.game.repaired(index).filter(|(_, level)| level.table().is_none());
+        let positions = Vec::from_iter(repaired.flat_map(|(_, it)| it.challenges()).chain(more()));
+        let has_tables = picks.iter().any(|id| is_written(id));
+        self.attack(index, &options, &right, if has_tables { &positions } else { &all })
+    }
+
+    /// Searches the positions of the table of the level with this index.
+    pub fn attack_table(&self, level: usize, options: &[String]) -> Result<(Report, Option<Run>), Fault> {
+        let positions = self.game.table(level).map_or(&[][..], |(repair, _)| &repair.attacks);
+        self.attack(0, options, options, positions)
     }
 
     /// Repeats the learner's attacks from the steps before `end`, the newest first. Then searches the positions.
@@ -171,17 +192,23 @@ impl Gremlin<'_> {
             // An attack that beats the right rules too is the subject of a later level.
             } else if !self.game.open(self.board, &level.challenge(), right)?.repeat(moves).is_won {
                 let run = Run { arena: arena.into(), options: options.to_vec(), moves: attempt.moves };
-                return Ok((Report { option: None, survived, verdict: Verdict::Repeated(index) }, Some(run)));
+                return Ok((
+                    Report { option: None, survived, position: None, verdict: Verdict::Repeated(index) },
+                    Some(run),
+                ));
             }
         }
         let mut verdict = Verdict::Holds(0);
         for challenge in positions {
             verdict = match (self.search(challenge, options)?, verdict) {
-                (Ok(run), _) => return Ok((Report { option: None, survived, verdict: Verdict::Found }, Some(run))),
+                (Ok(run), _) => {
+                    let verdict = if challenge.stuck { Verdict::Stuck } else { Verdict::Found };
+                    return Ok((Report { option: None, survived, position: challenge.id.clone(), verdict }, Some(run)));
+                }
                 (Err(Verdict::Holds(more)), Verdict::Holds(states)) => Verdict::Holds(states + more),
                 (Err(_), _) => Verdict::Unknown,
             };
         }
-        Ok((Report { option: None, survived, verdict }, None))
+        Ok((Report { option: None, survived, position: None, verdict }, None))
     }
 }

@@ -2,9 +2,9 @@
 
 use super::{OpenStep, Session};
 use crate::{
-    format::{Blocker, BoardStep, Level, Tour},
+    format::{Blocker, BoardStep, Level, RuleOption, Tour},
     frame::Frame,
-    screen::{Press, Replay, RuleView, Screen, Task},
+    screen::{Press, Replay, RuleView, Screen, Stage, Task},
 };
 
 pub fn screen(session: &Session) -> Screen {
@@ -26,6 +26,7 @@ pub fn screen(session: &Session) -> Screen {
     let is_done = match &task {
         Task::Play { .. } | Task::Point { .. } | Task::Reason { .. } => false,
         Task::Won { .. } | Task::Called { .. } => true,
+        Task::Write { .. } => session.has_written(),
         Task::Tour { .. } => replay.as_ref().is_none_or(|replay| replay.at == replay.of),
         Task::Repair { unseen, .. } | Task::Sheet { unseen, .. } => has_held && unseen.is_none(),
         Task::Exam { .. } => has_held,
@@ -44,8 +45,10 @@ pub fn screen(session: &Session) -> Screen {
 }
 
 fn frames(session: &Session, task: &Task) -> Vec<Frame> {
-    let OpenStep { arena, saved, shown, .. } = &session.open;
+    let OpenStep { arena, saved, shown, trial, .. } = &session.open;
+    let is_breaking = saved.writing.stage == Stage::Breaking;
     let frames = match shown {
+        None if let Some((_, run)) = trial.as_ref().filter(|_| is_breaking) => run.arena.frames(&saved.writing.moves),
         Some((run, at)) => run.arena.frames(&run.moves[..*at]),
         // The call is about the level's start.
         None if matches!(task, Task::Reason { .. } | Task::Called { .. }) => arena.frames(&[]),
@@ -53,7 +56,7 @@ fn frames(session: &Session, task: &Task) -> Vec<Frame> {
     };
     // Only a tour can have an impossible move, and the check reports that.
     let mut frames = frames.or_else(|| arena.frames(&[])).unwrap_or_default();
-    if !matches!(task, Task::Play { .. }) {
+    if !matches!(task, Task::Play { .. }) && !is_breaking {
         frames.iter_mut().for_each(|frame| frame.moves.clear());
     }
     // A refusal would give the answer away.
@@ -87,6 +90,16 @@ fn level_task(session: &Session, level: &Level) -> Task {
     }
     let repair = level.repair.as_ref().and_then(|repair| Some((repair, session.game.option(&repair.right)?.0)));
     let Some((repair, rule)) = repair else { return Task::Won { is_gold, blocker: *blocker } };
+    if repair.table.is_some() {
+        let attack = session.open.trial.as_ref().map(|(_, run)| run.arena.attempt(&saved.writing.moves));
+        return Task::Write {
+            is_gold: is_gold && session.first_answers.get(&level.id) == Some(&true),
+            rule: rule.id.clone(),
+            report: report.clone(),
+            advice: advice.clone(),
+            is_over: attack.is_some_and(|attack| attack.outcomes == 0),
+        };
+    }
     let result = |id: &String| (id.clone(), tried.iter().find(|(other, _)| other == id).map(|(_, holds)| *holds));
     let is_lucky = !tried.is_empty() && tried.iter().all(|(_, holds)| *holds);
     Task::Repair {
@@ -104,11 +117,23 @@ fn stop_at(tour: &Tour, moves: usize) -> Option<String> {
     by_move.nth(moves.checked_sub(1)?).cloned()
 }
 
+/// The options while a learner writes a rule. Its blank stays empty until their table holds.
+fn written_options(Session { game, open, .. }: &Session) -> Vec<String> {
+    let (options, writing) = (game.options_at(open.index), &open.saved.writing);
+    let cases = if writing.stage == Stage::Held || writing.stage == Stage::Passed { &writing.judged[..] } else { &[] };
+    let Some((repair, table)) = game.table(open.index) else { return options };
+    let mut options = game.with_option(options, &repair.right);
+    options.pop();
+    options.extend(table.name_of(cases).cloned());
+    options
+}
+
 fn rules(session: &Session) -> Vec<RuleView> {
     let Session { game, open, .. } = session;
     let is_blank = matches!(session.step(), BoardStep::Sheet(_));
     let options = match &open.shown {
         _ if is_blank => open.picks.clone(),
+        _ if session.is_writing() => written_options(session),
         Some((run, _)) => run.options.clone(),
         None => game.options_at(open.index),
     };
@@ -116,14 +141,26 @@ fn rules(session: &Session) -> Vec<RuleView> {
     let mut views = Vec::new();
     for rule in game.rules() {
         let since = game.steps.iter().position(|step| rule.since.as_deref() == Some(step.id()));
-        let option = rule.options.iter().map(|option| &option.id).find(|id| options.contains(id));
-        let choices = rule.options.iter().filter(|option| is_blank && !option.early).map(|option| option.id.clone());
+        let option = options.iter().find(|id| game.option(id).is_some_and(|(own, _)| own.id == rule.id));
+        // A table that holds has become a sentence.
+        let option = option.and_then(|id| match game.written(id) {
+            Some((table, cases)) if open.has_held() || !is_blank => table.name_of(&cases),
+            _ => Some(id),
+        });
+        let table = rule.options.first().and_then(|first| game.table_of(&first.id));
+        let table =
+            table.filter(|level| if is_blank { !open.has_held() } else { *level == open.index && option.is_none() });
+        let is_offered = |option: &&RuleOption| is_blank && table.is_none() && !option.early;
+        let choices = rule.options.iter().filter(is_offered).map(|option| option.id.clone());
         if since.is_none_or(|since| since <= open.index) {
             views.push(RuleView {
                 id: rule.id.clone(),
                 option: option.cloned(),
                 choices: choices.collect(),
-                is_earned: option.is_none_or(|id| last.contains(id)) && (open.has_held() || !is_blank),
+                table,
+                is_earned: option.is_none_or(|id| last.contains(id))
+                    && table.is_none()
+                    && (open.has_held() || !is_blank),
                 is_new: since == Some(open.index),
             });
         }

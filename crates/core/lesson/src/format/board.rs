@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use quorum_board::{
-    Game,
-    format::{BoardStep, Challenge, Level, LevelCluster, Milestone, Verbs},
+    Game, RULES_MAX,
+    format::{BoardStep, Challenge, Level, LevelCluster, Milestone, RuleTable, Verbs},
 };
 use quorum_kernel::Text;
 
@@ -20,6 +20,10 @@ use crate::prose::ExpectedSection;
 const OPTIONS_MAX: usize = 60;
 /// The maximum number of positions in one list for the gremlin.
 const ATTACKS_MAX: usize = 60;
+
+/// The most columns of a table, and the most choices in a case, that fit on a phone.
+const COLUMNS_MAX: usize = 3;
+const CHOICES_MAX: usize = 5;
 
 /// The maximum number of random moves that lead to a generated position.
 const RANDOM_MOVES_MAX: usize = 30;
@@ -113,8 +117,15 @@ pub(super) fn check_shape(step: &BoardStep, place: &str) -> CheckResult {
                 check_predicate(&at(&format!("misses[{index}].when")), &Statement(miss.when.clone()))?;
             }
             if let Some(repair) = &level.repair {
-                check_count(&at("repair.wrong"), 1, ANSWERS_MAX, repair.wrong.len())?;
+                let (min, max) = if repair.table.is_some() { (0, 0) } else { (1, ANSWERS_MAX) };
+                check_count(&at("repair.wrong"), min, max, repair.wrong.len())?;
                 check_attacks(&at("repair.attacks"), &repair.attacks)?;
+            }
+            if let Some((_, table)) = level.table() {
+                check("repair.attacks", 1..=ASIDES_MAX, &notes)?;
+                check_table(&at("repair.table"), table)?;
+                check_ids(&at("repair.table"), "", 1..=OPTIONS_MAX, answers.iter().map(String::as_str))
+                    .map_err(|fault| LessonFault { place: at("repair.table"), ..fault })?;
             }
             check_other_positions(level, place)?;
             check_count(&at("twin"), 0, MOVES_MAX, level.twin.len())?;
@@ -142,6 +153,17 @@ pub(super) fn check_shape(step: &BoardStep, place: &str) -> CheckResult {
             check_position(place, &exam.start, &exam.verbs)
         }
     }
+}
+
+fn check_table(place: &str, table: &RuleTable) -> CheckResult {
+    check_count(&format!("{place}.rows"), 1, ANSWERS_MAX, table.rows.len())?;
+    check_count(&format!("{place}.columns"), 0, COLUMNS_MAX, table.columns.len())?;
+    check_count(&format!("{place}.choices"), 2, CHOICES_MAX, table.choices.len())?;
+    if table.rules() > RULES_MAX {
+        let problem = Text::new("table-too-large").with("cases", table.cases()).with("choices", table.choices.len());
+        return Err(LessonFault::new(place, problem.with("max", RULES_MAX)));
+    }
+    check_count(&format!("{place}.holds"), 1, OPTIONS_MAX, table.holds.values().map(Vec::len).sum())
 }
 
 fn check_attacks(place: &str, attacks: &[Challenge]) -> CheckResult {

@@ -8,7 +8,14 @@ use crate::prose::ExpectedSection;
 pub(super) fn words(step: &BoardStep) -> ExpectedSection {
     let mut words = ExpectedSection { step: step.id().to_owned(), ..ExpectedSection::default() };
     match step {
-        BoardStep::Level(level) => words.misses.extend(level.misses.iter().map(|miss| miss.id.clone())),
+        BoardStep::Level(level) => {
+            words.misses.extend(level.misses.iter().map(|miss| miss.id.clone()));
+            if let Some((repair, table)) = level.table() {
+                words.notes.extend(repair.attacks.iter().map(|attack| attack.id.clone().unwrap_or_default()));
+                let choices = table.choices.iter().filter(|id| id.parse::<u32>().is_err());
+                words.answers.extend(table.rows.iter().chain(&table.columns).chain(choices).cloned());
+            }
+        }
         BoardStep::Sheet(sheet) => {
             words.notes.extend(sheet.rules.iter().map(|rule| rule.id.clone()));
             words.answers.extend(sheet.rules.iter().flat_map(|rule| &rule.options).map(|option| option.id.clone()));

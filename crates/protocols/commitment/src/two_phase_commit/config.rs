@@ -2,6 +2,8 @@
 
 use quorum_kernel::{After, BadChoice, Choice, Members, Setting};
 
+use super::cases::Cases;
+
 /// A cluster's size, timing and rules. Times are in ticks of one millisecond.
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -21,6 +23,8 @@ pub struct Config {
     /// Whether a participant forces its abort record before it votes no. R* doesn't, so it needs a network that never
     /// duplicates messages.
     pub forces_no: bool,
+    /// The cases that a learner or a variant has decided.
+    pub cases: Cases,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
 }
@@ -33,10 +37,6 @@ pub struct Bugs {
     pub commit_before_record: bool,
     /// A participant votes yes without forcing its record. After a crash, it has forgotten its vote.
     pub forgets_yes: bool,
-    /// A participant that voted yes and hears nothing aborts on its own.
-    pub aborts_in_doubt: bool,
-    /// The coordinator assumes that a transaction without a record was committed.
-    pub commits_without_record: bool,
     /// The coordinator forgets a commit as soon as it has announced it. A participant that asks later is told that the
     /// transaction was aborted.
     pub forgets_early: bool,
@@ -60,8 +60,6 @@ pub struct Bugs {
     pub rechecks_at_commit: bool,
     /// A participant in doubt only waits. If the coordinator has no record of the transaction, it waits forever.
     pub never_asks: bool,
-    /// A participant that voted yes and hears nothing commits on its own.
-    pub commits_in_doubt: bool,
     /// A participant commits once it knows that the other one has voted yes too. The coordinator can have timed out.
     pub commits_if_both_voted: bool,
     /// A participant acknowledges a commit without forcing its record. After a crash, it's in doubt again, but the
@@ -85,6 +83,7 @@ impl Config {
             retry: 50..=100,
             cooperative: true,
             forces_no: false,
+            cases: Cases::default(),
             bugs: Bugs::default(),
         }
     }
@@ -93,6 +92,11 @@ impl Config {
     pub fn correct(choice: &Choice) -> Result<Self, BadChoice> {
         let is_on = |setting: Setting| setting.of(&choice.options).map(|value| value == 1);
         let (cooperative, forces_no) = (is_on(COOPERATIVE)?, is_on(FORCES_NO)?);
-        Ok(Self { cooperative, forces_no, ..Self::new(choice.servers, choice.clients) })
+        Ok(Self {
+            cooperative,
+            forces_no,
+            cases: Cases::of(&choice.options),
+            ..Self::new(choice.servers, choice.clients)
+        })
     }
 }

@@ -306,13 +306,24 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
 
     /// Answers a participant in doubt. If the coordinator knows nothing about a transaction, it was aborted (R* §3).
     fn inquiry(&mut self, from: NodeId, tx: TxId) {
+        let cases = self.config.cases;
         if self.state.collecting.contains_key(&tx) {
-            // There's no decision yet. The participant will be told, or its next inquiry will be answered.
-            return;
+            return match cases.collecting.flatten() {
+                // There's no decision yet. The participant will be told, or its next inquiry will be answered.
+                None => {}
+                Some(Decision::Commit) => self.commit(tx),
+                Some(Decision::Abort) => self.abort(tx, None),
+            };
         }
-        let has_commit_record = self.state.committing.contains_key(&tx);
-        self.fx.rule(if has_commit_record { "forget" } else { "presume" });
-        let committed = has_commit_record || self.config.bugs.commits_without_record;
-        self.fx.send(from, if committed { Message::Commit(tx) } else { Message::Abort(tx) });
+        let verdict = if self.state.committing.contains_key(&tx) {
+            self.fx.rule("forget");
+            cases.recorded.unwrap_or(Some(Decision::Commit))
+        } else {
+            self.fx.rule("presume");
+            cases.unknown.unwrap_or(Some(Decision::Abort))
+        };
+        if let Some(decision) = verdict {
+            self.fx.send(from, Message::decided(tx, decision));
+        }
     }
 }

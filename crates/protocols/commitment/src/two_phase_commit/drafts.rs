@@ -1,6 +1,6 @@
 //! Early drafts of a participant, which try to do without a lock or without waiting. Only buggy variants run them.
 
-use super::{TwoPhaseCommit, TxId, Vote, config::Bugs, participant::Participant};
+use super::{Decision, TwoPhaseCommit, TxId, Vote, config::Bugs, participant::Participant};
 use crate::Handler;
 
 impl Bugs {
@@ -29,10 +29,10 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     }
 
     /// Ends every transaction in doubt without asking. The other participant may have been told the opposite.
-    pub(super) fn guess_outcomes(&mut self) {
+    pub(super) fn guess_outcomes(&mut self, guess: Decision) {
         let in_doubt: Vec<TxId> = self.disk().in_doubt.keys().copied().collect();
         for tx in in_doubt {
-            if self.config.bugs.aborts_in_doubt {
+            if guess == Decision::Abort {
                 self.abort(tx);
             } else {
                 self.carry_out(tx);

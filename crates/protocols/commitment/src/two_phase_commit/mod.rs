@@ -74,6 +74,7 @@
 //!   Nothing checks that against the coordinator's decision, so the properties don't cover runs with these requests.
 
 mod bank;
+mod cases;
 mod client;
 mod config;
 mod coordinator;

@@ -214,8 +214,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     /// (the cooperative termination protocol, BHG §7.4).
     fn ask_for_outcomes(&mut self) {
         let bugs = self.config.bugs;
-        if bugs.aborts_in_doubt || bugs.commits_in_doubt {
-            self.guess_outcomes();
+        if let Some(guess) = self.config.cases.silence {
+            self.guess_outcomes(guess);
         }
         if bugs.never_asks && !self.disk().in_doubt.is_empty() {
             return;
@@ -242,18 +242,19 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     /// do. If we're in doubt too, we can't help (BHG §7.4).
     fn inquiry(&mut self, from: NodeId, tx: TxId) {
         self.fx.rule("help");
-        let answer = match self.disk().state_of(tx) {
-            Some(TransactionState::Ended(decision)) => Message::decided(tx, decision),
-            Some(TransactionState::InDoubt(_)) => Message::Uncertain(tx),
-            None => {
-                // This has to be forced. The question for our vote may still be on its way, and has to find this
-                // record.
-                self.fx.force(Record::Aborted(tx));
-                self.fx.note(Note::Decided { tx, decision: Decision::Abort });
-                Message::Abort(tx)
-            }
+        let state = self.disk().state_of(tx);
+        let by_the_book = match state {
+            Some(TransactionState::Ended(decision)) => Some(decision),
+            Some(TransactionState::InDoubt(_)) => None,
+            None => Some(Decision::Abort),
         };
-        self.fx.send(from, answer);
+        let verdict = self.config.cases.help(state).unwrap_or(by_the_book);
+        if state.is_none() && verdict == Some(Decision::Abort) {
+            // This has to be forced. The question for our vote may still be on its way, and has to find this record.
+            self.fx.force(Record::Aborted(tx));
+            self.fx.note(Note::Decided { tx, decision: Decision::Abort });
+        }
+        self.fx.send(from, verdict.map_or(Message::Uncertain(tx), |decision| Message::decided(tx, decision)));
     }
 
     /// The other participant is in doubt too. We keep waiting although both votes are yes, because the coordinator may

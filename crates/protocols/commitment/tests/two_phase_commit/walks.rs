@@ -1,73 +1,36 @@
-//! Random walks: any enabled action, in any order, with every safety property checked after each action. Then all
-//! faults are repaired, and every transfer has to finish.
+//! Random walks, and then progress once all faults are healed.
 
-use quorum_commitment::two_phase_commit::{COORDINATOR, Request, State, TwoPhaseCommit};
-use quorum_kernel::{Action, Choice, LabProtocol, NodeId, Status, Step};
-use quorum_testing::random::Random;
+use quorum_commitment::two_phase_commit::{COORDINATOR, State, TwoPhaseCommit};
+use quorum_kernel::{Action, Choice, LabProtocol};
+use quorum_testing::{
+    random::Random,
+    walks::{Walks, weight},
+};
 
 use crate::two_phase_commit::harness::{Harness, Queries};
 
-/// An action's relative probability in a walk. Faults are rarer than normal steps, so that walks make progress.
-fn weight(action: &Action<TwoPhaseCommit>, duplicates: bool, crowded: bool) -> usize {
-    match action {
-        Action::Step(Step::Deliver { .. } | Step::Disconnect { .. }) => 24,
-        Action::Step(Step::Fire { .. }) => 3,
-        Action::Step(Step::Restart(_)) => 30,
-        Action::Drop { .. } => 2 + 38 * usize::from(crowded),
-        Action::Duplicate { .. } => usize::from(duplicates && !crowded),
-        // Clients don't crash here, because a crashed client forgets its requests and stops waiting for replies.
-        Action::Crash { node, .. } => 2 * usize::from(!node.is_client()),
-        Action::Heal { .. } => 6,
-        Action::Cut { .. } => 1,
-        Action::Resume(_) => 20,
-        Action::Pause(_) => 1,
-        _ => 0,
-    }
-}
+/// Messages are only duplicated if a no is forced to disk, and then there are no audits.
+const WALKS: Walks<TwoPhaseCommit> = Walks {
+    requests: 12,
+    request: &|world, _, random| {
+        Some(request(random, usize::from(world.members().servers) - 1, !world.config().forces_no))
+    },
+    torn_steps: Some(12),
+    weight: &|world, action| match action {
+        Action::Duplicate { .. } => usize::from(world.config().forces_no),
+        action => weight(action),
+    },
+};
 
 /// An audit, or a transfer between two random accounts. Some transfers exceed the balance.
-fn request(random: &mut Random, accounts: usize, audits: bool) -> Request {
+fn request(random: &mut Random, accounts: usize, audits: bool) -> String {
     if audits && random.below(4) == 0 {
-        return Request::Audit;
+        return "audit".to_owned();
     }
     let from = random.below(accounts);
     let to = (from + 1 + random.below(accounts - 1)) % accounts;
     let name = |account: usize| char::from(b'A' + u8::try_from(account).expect("only a few accounts"));
-    let text = format!("transfer {} {} {}", name(from), name(to), 1 + random.below(120));
-    text.parse().expect("a transfer")
-}
-
-/// Chooses a walk's next action.
-fn choose(cluster: &Harness, random: &mut Random, duplicates: bool) -> Action<TwoPhaseCommit> {
-    let client = NodeId::client(1 + u8::try_from(random.below(2)).expect("0 or 1"));
-    if random.below(12) == 0 && cluster.world().node(client).status == Status::Up {
-        let accounts = usize::from(cluster.world().members().servers) - 1;
-        return Action::Step(Step::Invoke { client, request: request(random, accounts, !duplicates) });
-    }
-    let crowded = cluster.count_in_flight() > 40;
-    let chosen = random.weighed(cluster.world().enabled(), |action| weight(action, duplicates, crowded));
-    match chosen.expect("a crash or a restart is always enabled") {
-        Action::Step(step) if !step.node().is_client() && random.below(12) == 0 => {
-            let points = cluster.world().crash_points(&step, None).unwrap_or_default();
-            let after = random.below(points.len());
-            let keep = random.below(points[after] + 1);
-            Action::CrashDuring { step, after, keep }
-        }
-        action => action,
-    }
-}
-
-/// Runs a random walk and returns the violated property, if any.
-fn walk(cluster: &mut Harness, seed: u64, steps: u32, duplicates: bool) -> Option<&'static str> {
-    let mut random = Random(seed);
-    for _ in 0..steps {
-        let action = choose(cluster, &mut random, duplicates);
-        cluster.act(&action).expect("the action is enabled");
-        if cluster.violated.is_some() {
-            break;
-        }
-    }
-    cluster.violated
+    format!("transfer {} {} {}", name(from), name(to), 1 + random.below(120))
 }
 
 /// Runs and checks one walk per seed. Returns the total number of committed requests.
@@ -77,8 +40,7 @@ fn check_walks(seeds: core::ops::Range<u64>, servers: u8, steps: u32, forces_no:
         let options = [("forces-no".to_owned(), u32::from(forces_no))].into();
         let choice = Choice { servers, clients: 2, options, ..TwoPhaseCommit::default_choice() };
         let mut cluster = Harness::chosen(&choice);
-        let broken = walk(&mut cluster, seed, steps, forces_no);
-        assert_eq!(broken, None, "seed {seed}\n{}{}", cluster.command("check").unwrap_or_default(), cluster.logs());
+        WALKS.check(&mut cluster, seed, steps);
         recover_and_finish(&mut cluster, seed);
         committed += cluster.replies.iter().filter(|reply| *reply == "committed").count();
     }
@@ -119,16 +81,9 @@ fn recover_and_finish(cluster: &mut Harness, seed: u64) {
     );
 }
 
-/// The maximum number of walks for catching a mutant.
-const SEEDS: u64 = 1_000;
-
 #[test]
 #[ignore = "checks the walks themselves"]
 fn walks_catch_every_mutant() {
     // One variant needs a client that crashes, which these walks leave out, and one is only stuck. Sweeps catch them.
-    for mutant in TwoPhaseCommit::MUTANTS.iter().filter(|mutant| !["forgets-answer", "never-asks"].contains(&mutant.id))
-    {
-        let finds_violation = |seed| walk(&mut Harness::of_mutant(3, 2, mutant.id), seed, 1_500, false).is_some();
-        assert!((0..SEEDS).any(finds_violation), "{} survives {SEEDS} walks", mutant.id);
-    }
+    WALKS.check_variants(|id| ["forgets-answer", "never-asks"].contains(&id), |id, _| Harness::of_mutant(3, 2, id));
 }

@@ -2,6 +2,8 @@
 
 use quorum_kernel::{After, BadChoice, Choice, Members, NodeId, Setting};
 
+use super::cases::Cases;
+
 /// How many Redis servers have to grant the lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scheme {
@@ -35,6 +37,8 @@ pub struct Config {
     pub renews: bool,
     /// Whether a renewal only counts once Redis has confirmed it. If not, the lock doesn't promise one holder at a time.
     pub confirms_renewals: bool,
+    /// The cases that a learner or a variant has decided.
+    pub cases: Cases,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
 }
@@ -108,6 +112,7 @@ impl Config {
             delayed_restart: on("delayed-restart")?,
             renews: renews > 0,
             confirms_renewals: renews == 2,
+            cases: Cases::of(&choice.options),
             bugs: Bugs::default(),
         })
     }

@@ -53,6 +53,7 @@
 //! - Fencing only keeps out an old holder once the resource has heard from a newer one. A late write that arrives
 //!   earlier is accepted, which loses no update.
 
+mod cases;
 mod client;
 mod config;
 mod drafts;

@@ -9,6 +9,7 @@ use quorum_kernel::{Effects, Input, NodeId};
 
 use super::{
     Config, Deployment, Lock,
+    cases::Reaction,
     config::Scheme,
     message::{Message, Note, Pass},
     state::{Resource, Write},
@@ -26,10 +27,9 @@ pub(super) fn step<K: Deployment>(config: &Config, input: Input<Lock<K>>, fx: &m
 
 fn read<K: Deployment>(config: &Config, client: NodeId, pass: Pass, fx: &mut Effects<'_, Lock<K>>) {
     let before = fx.disk().resource;
-    let value = admits(config, &before, pass, true).then_some(before.value);
-    if value.is_some() {
-        let after = record_pass(config, before, pass);
-        assert!(after.highest >= before.highest, "the highest fencing token never decreases");
+    let after = admit(config, before, pass, true);
+    let value = after.map(|_| before.value);
+    if let Some(after) = after {
         // The disk write comes before the answer, because the resource must not forget which passes it has seen.
         if after != before {
             fx.force(Write::Resource(after));
@@ -42,15 +42,25 @@ fn read<K: Deployment>(config: &Config, client: NodeId, pass: Pass, fx: &mut Eff
 }
 
 fn write<K: Deployment>(config: &Config, client: NodeId, pass: Pass, value: u32, fx: &mut Effects<'_, Lock<K>>) {
-    let before = fx.disk().resource;
-    let accepted = admits(config, &before, pass, false);
-    if accepted {
-        fx.force(Write::Resource(Resource { value, writer: Some(pass.token), ..record_pass(config, before, pass) }));
+    let after = admit(config, fx.disk().resource, pass, false);
+    let accepted = after.is_some();
+    if let Some(after) = after {
+        fx.force(Write::Resource(Resource { value, writer: Some(pass.token), ..after }));
         fx.note(Note::Accepted { pass, value });
     } else {
         fx.note(Note::Rejected(pass));
     }
     fx.send(client, Message::Written { token: pass.token, accepted });
+}
+
+/// The resource's data after it has accepted this pass. `None` if it rejects the pass.
+fn admit(config: &Config, resource: Resource, pass: Pass, is_read: bool) -> Option<Resource> {
+    match config.cases.fence(is_read, pass.fence.cmp(&resource.highest)) {
+        None => admits(config, &resource, pass, is_read).then(|| record_pass(config, resource, pass)),
+        Some(Reaction::Reject) => None,
+        Some(Reaction::Serve) => Some(resource),
+        Some(Reaction::Remember) => Some(record_pass(config, resource, pass)),
+    }
 }
 
 /// Whether the resource accepts a read or write with this pass.

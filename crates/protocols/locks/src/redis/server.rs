@@ -88,6 +88,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
         if self.state.role == Role::Replica {
             return self.answer(client, token, Outcome::ReadOnly);
         }
+        let nx = nx && !self.state.store.owner().is_some_and(|held| self.config.cases.replaces(held, token));
         if !self.state.store.set(Key::Lock, Entry { value: Value::Token(token), px }, nx) {
             return self.answer(client, token, Outcome::Taken);
         }
@@ -121,7 +122,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
             return;
         }
         // The key belongs to another attempt, whose client may be relying on it.
-        if compare && held != by {
+        if !self.config.cases.deletes(held, by).unwrap_or(!compare || held == by) {
             return;
         }
         self.state.store.delete(Key::Lock);

@@ -1,34 +1,16 @@
 //! Random walks: any enabled action, in any order, at any time. Properties that don't depend on clocks have to hold
 //! after every action. Then all faults are repaired, and every request has to get a reply.
 
-use quorum_kernel::{Action, FaultModel, Inspect, Mode, NodeId, Spec, Status, Step};
+use quorum_kernel::{Action, Inspect, Mode, NodeId, Spec, Step};
 use quorum_locks::redis::{Deployment, Lock, Majority, Phase, Single, State, Timer};
-use quorum_testing::random::Random;
+use quorum_testing::{
+    random::Random,
+    walks::{Walks, weight},
+};
 
 use crate::redis::harness::{self, Harness};
 
 const CLIENTS: u8 = 3;
-
-/// An action's relative probability in a walk. Faults are rarer than normal steps, so that walks make progress.
-fn weight<K: Deployment>(action: &Action<Lock<K>>, fault_model: FaultModel, crowded: bool) -> usize {
-    match action {
-        Action::Duplicate { .. } if crowded || !fault_model.duplication => 0,
-        Action::Drop { .. } if crowded => 40,
-        // Clients don't crash here, because a crashed client forgets its requests and stops waiting for replies.
-        Action::Crash { node, .. } if node.is_client() || !fault_model.crash => 0,
-        Action::Step(Step::Deliver { .. }) => 24,
-        Action::Step(Step::Restart(_)) => 20,
-        Action::Step(Step::Fire { timer: Timer::Work | Timer::Use, .. }) => 8,
-        Action::Step(Step::Fire { .. }) => 2,
-        Action::Step(_) => 4,
-        Action::Drop { .. } | Action::Duplicate { .. } => 2,
-        Action::Crash { .. } => 1,
-        Action::Heal { .. } => 6,
-        Action::Cut { .. } | Action::Pause(_) => 1,
-        Action::Resume(_) => 20,
-        _ => 0,
-    }
-}
 
 /// Runs a random walk within the fault model of the exclusion property. Returns the first violated property among those
 /// that are guaranteed in that model.
@@ -36,18 +18,20 @@ fn walk<K: Deployment>(cluster: &mut Harness<Lock<K>>, seed: u64, steps: u32) ->
     let mut random = Random(seed);
     let config = cluster.world().config().clone();
     let fault_model = (Lock::<K>::properties()[0].fault_model)(&config).expect("exclusion has a fault model");
+    let walks = Walks::<Lock<K>> {
+        requests: 12,
+        request: &|_, _, _| Some(Lock::<K>::sample_requests()[0].to_owned()),
+        torn_steps: None,
+        weight: &|_, action| match action {
+            Action::Duplicate { .. } if !fault_model.duplication => 0,
+            Action::Crash { node, .. } => usize::from(fault_model.crash && !node.is_client()),
+            Action::Step(Step::Fire { timer: Timer::Work | Timer::Use, .. }) => 8,
+            Action::Step(Step::Fire { .. }) => 2,
+            action => weight(action),
+        },
+    };
     for _ in 0..steps {
-        let client = NodeId::client(1 + u8::try_from(random.below(CLIENTS.into())).expect("a few clients"));
-        let action = if random.below(12) == 0 && cluster.world().node(client).status == Status::Up {
-            let request = Lock::<K>::sample_requests()[0].parse().expect("a sample");
-            Action::Step(Step::Invoke { client, request })
-        } else {
-            let crowded = cluster.count_in_flight() > 40;
-            random
-                .weighed(cluster.world().enabled(), |action| weight(action, fault_model, crowded))
-                .expect("some action is enabled")
-        };
-        cluster.act(&action).expect("the action is enabled");
+        cluster.act(&walks.choose(cluster, &mut random)).expect("the action is enabled");
         let is_guaranteed = |property: &quorum_kernel::Property<Lock<K>>| {
             property.mode == Mode::Always
                 && (property.fault_model)(&config).is_some_and(|other| other.covers(fault_model))

@@ -5,6 +5,7 @@ use quorum_kernel::NodeId;
 use super::{
     Message, Note,
     ballot::{Ballot, Proposal},
+    cases::Reaction,
     disk::Write,
     dispatch::Handler,
     message::{Nack, Promise},
@@ -26,7 +27,11 @@ impl Handler<'_, '_> {
             return self.fx.rule("refuse");
         }
         // A repeated Prepare needs no write, because its promise is already on disk.
-        let is_new = disk.promised < Some(ballot) && !self.config.bugs.no_promises;
+        let is_new = match self.config.cases.prepare.unwrap_or(Reaction::Promise) {
+            Reaction::Refuse => return self.fx.rule("refuse"),
+            Reaction::Serve => false,
+            Reaction::Promise => disk.promised < Some(ballot),
+        };
         let answer = Message::Promise(Promise { ballot, accepted: disk.accepted.clone() });
         self.fx.rule("promise");
         if is_new {
@@ -44,14 +49,18 @@ impl Handler<'_, '_> {
         self.assert_invariants(from, ballot);
         self.remember_ballot(ballot);
         let disk = self.fx.disk();
-        if let Some(promised) = disk.promised.filter(|promised| *promised > ballot) {
+        let higher = disk.promised.filter(|promised| *promised > ballot);
+        let by_the_paper = if higher.is_some() { Reaction::Refuse } else { Reaction::Promise };
+        let reaction = self.config.cases.accept(Some(ballot).cmp(&disk.promised)).unwrap_or(by_the_paper);
+        if let (Reaction::Refuse, Some(promised)) = (reaction, higher) {
             return self.refuse(from, ballot, promised);
         }
-        if self.config.bugs.keeps_first_value && disk.accepted.as_ref().is_some_and(|old| old.value != proposal.value) {
+        let has_other_value = disk.accepted.as_ref().is_some_and(|old| old.value != proposal.value);
+        if reaction == Reaction::Refuse || self.config.bugs.keeps_first_value && has_other_value {
             return self.fx.rule("refuse");
         }
         // Accepting a ballot also promises it. Otherwise, the acceptor could accept a lower one afterwards.
-        let promised = if self.config.bugs.accept_does_not_promise { disk.promised } else { Some(ballot) };
+        let promised = if reaction == Reaction::Promise { disk.promised.max(Some(ballot)) } else { disk.promised };
         let kept = match &disk.accepted {
             Some(old) if self.config.bugs.prefers_larger_value && old.value > proposal.value => old.clone(),
             _ => proposal.clone(),
@@ -81,7 +90,10 @@ impl Handler<'_, '_> {
         assert!(self.config.accepts(self.id), "only acceptors are asked");
         assert!(ballot.proposer == from || bugs.shares_ballots, "a proposer only uses its own ballots");
         let accepted = disk.accepted.as_ref().map(|proposal| proposal.ballot);
-        assert!(accepted <= disk.promised || bugs.can_accept_above_promise(), "accepting a ballot also promises it");
+        assert!(
+            accepted <= disk.promised || self.config.can_accept_above_promise(),
+            "accepting a ballot also promises it"
+        );
     }
 
     /// Safety only needs the request to be ignored. The Nack saves a timeout, and names the ballot to beat.

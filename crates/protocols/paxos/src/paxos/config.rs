@@ -1,6 +1,10 @@
 //! A cluster's configuration, and the settings that people can change.
 
+use core::cmp::Ordering;
+
 use quorum_kernel::{After, BadChoice, Choice, Members, NodeId, Setting};
+
+use super::cases::{Cases, Reaction};
 
 /// A cluster's roles, timeouts and rules. Times are in milliseconds.
 #[derive(Clone, Debug)]
@@ -20,6 +24,8 @@ pub struct Config {
     pub retry: After,
     /// Whether a proposer tells the other servers when its value is chosen.
     pub announces: bool,
+    /// The cases that a learner or a variant has decided.
+    pub cases: Cases,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
 }
@@ -42,11 +48,6 @@ pub struct Bugs {
     pub sends_before_write: bool,
     /// A proposer starts again with round 1 when it restarts.
     pub reuses_ballots: bool,
-    /// Accepting a proposal doesn't raise the acceptor's promise.
-    pub accept_does_not_promise: bool,
-    /// An acceptor answers a Prepare without promising anything. It only rejects ballots below the one that it has
-    /// accepted.
-    pub no_promises: bool,
     /// An acceptor that has made a promise ignores every other proposer's Prepare.
     pub promises_once: bool,
     /// After a restart, an acceptor uses the ballot of its accepted proposal as its promise.
@@ -63,13 +64,6 @@ pub struct Bugs {
     pub needs_every_answer: bool,
     /// A proposer only adopts a value if a majority of the acceptors reports it.
     pub adopts_only_from_majority: bool,
-}
-
-impl Bugs {
-    /// Whether an acceptor's accepted ballot can be higher than its promise.
-    pub(super) fn can_accept_above_promise(&self) -> bool {
-        self.forgets_promise || self.accept_does_not_promise
-    }
 }
 
 /// How often a backoff range can double.
@@ -103,6 +97,7 @@ impl Config {
             backoff: Some(10..=50),
             retry: 400..=800,
             announces: true,
+            cases: Cases::default(),
             bugs: Bugs::default(),
         }
     }
@@ -118,7 +113,7 @@ impl Config {
         }
         let announces = ANNOUNCE.of(&choice.options)? == 1;
         let bugs = Bugs { keeps_first_value: ACCEPT_AGAIN.of(&choice.options)? == 0, ..Bugs::default() };
-        Ok(Self { proposers, acceptors, backoff, announces, bugs, ..correct })
+        Ok(Self { proposers, acceptors, backoff, announces, cases: Cases::of(&choice.options), bugs, ..correct })
     }
 
     /// The IDs of all acceptors.
@@ -143,7 +138,22 @@ impl Config {
         if self.bugs.needs_every_answer {
             return usize::from(self.acceptors);
         }
-        if self.bugs.counts_half { usize::from(self.acceptors / 2).max(1) } else { self.majority() }
+        if self.bugs.counts_half { usize::from(self.acceptors / 2).max(1) } else { self.votes_to_choose() }
+    }
+
+    /// How many promises a proposer needs. Any number is safe if they share an acceptor with each quorum that accepts.
+    pub fn promises_needed(&self) -> usize {
+        self.cases.quorums[0].unwrap_or(self.quorum())
+    }
+
+    /// How many acceptors have to accept a proposal before its value is chosen, whatever a buggy proposer thinks.
+    pub fn votes_to_choose(&self) -> usize {
+        self.cases.quorums[1].unwrap_or(self.majority())
+    }
+
+    /// Whether an acceptor's accepted ballot can be higher than its promise.
+    pub(super) fn can_accept_above_promise(&self) -> bool {
+        self.bugs.forgets_promise || self.cases.accept(Ordering::Greater) == Some(Reaction::Serve)
     }
 
     /// More than half of the acceptors, also in buggy variants.

@@ -51,6 +51,7 @@
 
 mod acceptor;
 mod ballot;
+mod cases;
 mod config;
 mod disk;
 mod dispatch;

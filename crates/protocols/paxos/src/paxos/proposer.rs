@@ -50,9 +50,9 @@ impl Handler<'_, '_> {
     pub fn promise(&mut self, from: NodeId, ballot: Ballot, accepted: Option<Proposal>) {
         assert!(self.config.accepts(from), "only acceptors make promises");
         let reported = accepted.as_ref().map(|proposal| proposal.ballot);
-        let is_excused = self.config.bugs.can_accept_above_promise();
+        let is_excused = self.config.can_accept_above_promise();
         assert!(reported <= Some(ballot) || is_excused, "a promise reports no higher ballot");
-        let quorum = self.config.quorum();
+        let quorum = self.config.promises_needed();
         // Phase 1 has ended: the ballot was given up, or already has its value, which a late report must not change.
         let Phase::Preparing(preparing) = &mut self.state.phase else { return };
         // A promise for an earlier ballot doesn't report what the acceptor has accepted since then.
@@ -71,7 +71,7 @@ impl Handler<'_, '_> {
     /// sends an accept request […] for a proposal numbered n with a value v, where v is the value of the
     /// highest-numbered proposal among the responses, or is any value if the responses reported no proposals" (§2.2).
     fn propose(&mut self, preparing: Preparing) {
-        assert!(preparing.promises.len() >= self.config.quorum(), "phase 2 needs promises from a quorum");
+        assert!(preparing.promises.len() >= self.config.promises_needed(), "phase 2 needs promises from a quorum");
         assert!(preparing.ballot.round == self.disk().tried, "the ballot's round is on disk");
         let accepted = preparing.promises.values().flatten().filter(|_| !self.config.bugs.ignores_accepted);
         let reported = if self.config.bugs.adopts_lowest {

@@ -52,6 +52,11 @@ pub enum Phase {
 }
 
 impl Phase {
+    /// How many acceptors have to answer in it.
+    pub(super) fn needed(&self, config: &super::Config) -> usize {
+        if matches!(self, Self::Preparing(_)) { config.promises_needed() } else { config.quorum() }
+    }
+
     /// The active ballot, if there is one.
     pub fn ballot(&self) -> Option<Ballot> {
         match self {

@@ -136,7 +136,7 @@ impl Handler<'_, '_, HashRing, Client> {
         match (request, phase) {
             (Request::Change(change), _) => self.fx.send(VIEW_COORDINATOR, Message::Change { serial, change: *change }),
             (Request::Put { key, .. } | Request::Get { key }, Phase::Querying { heard, .. }) => {
-                for owner in view.owners(&self.config.places, key).minus(*heard).iter() {
+                for owner in self.query_view(request).owners(&self.config.places, key).minus(*heard).iter() {
                     self.fx.send(owner, Message::Query { view, serial, key: key.clone() });
                 }
             }
@@ -153,8 +153,13 @@ impl Handler<'_, '_, HashRing, Client> {
     /// The view whose owners have to store a value. While keys are being handed over, that includes both the current
     /// owners, which answer until the handover ends, and the next ones, which answer afterwards.
     fn write_view(&self) -> View {
-        let view = self.state.view;
-        if self.config.bugs.writes_to_old { View { next: None, ..view } } else { view }
+        self.state.view.narrowed(self.config.cases.save)
+    }
+
+    /// The same for the first round.
+    fn query_view(&self, request: &Request) -> View {
+        let cases = self.config.cases;
+        self.state.view.narrowed(if matches!(request, Request::Get { .. }) { cases.read } else { cases.look })
     }
 
     /// First round: an owner answers with its value.
@@ -182,7 +187,8 @@ impl Handler<'_, '_, HashRing, Client> {
         let request = request.clone();
         // Only reads and writes have rounds, and they always have a key.
         let Some(key) = request.key() else { return };
-        if !self.state.view.is_quorum(&self.config.places, key, heard) {
+        let view = self.query_view(&request);
+        if !view.is_quorum(&self.config.places, key, heard) {
             // The owners that haven't answered could have a newer value.
             return;
         }
@@ -193,7 +199,7 @@ impl Handler<'_, '_, HashRing, Client> {
                 self.store(Item { version, value: value.clone() }, Nodes::NONE);
             }
             (_, None) => self.finish(None),
-            (_, Some(item)) if self.state.view.is_quorum(&self.config.places, key, holding) => self.finish(Some(item)),
+            (_, Some(item)) if view.is_quorum(&self.config.places, key, holding) => self.finish(Some(item)),
             (_, Some(item)) => self.store(item, holding),
         }
     }

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{After, BadChoice, Choice, Members, NodeId, Setting};
 
-use super::{Epoch, Nodes, Placement, Places, VIEW_COORDINATOR, View};
+use super::{Epoch, Nodes, Placement, Places, VIEW_COORDINATOR, View, cases::Cases};
 
 /// A cluster's size, placement, timing and rules. Times are in ticks of one millisecond.
 #[derive(Clone, Debug)]
@@ -19,6 +19,8 @@ pub struct Config {
     pub retry: After,
     /// How long the coordinator waits before it announces a view again.
     pub resend: After,
+    /// The cases that a learner or a variant has decided.
+    pub cases: Cases,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
 }
@@ -32,8 +34,6 @@ pub struct Bugs {
     pub switches_early: bool,
     /// A node serves every request, even from an old view.
     pub serves_stale: bool,
-    /// During a handover, writes only go to the old owners.
-    pub writes_to_old: bool,
     /// A received copy replaces the node's own value, even if that's newer.
     pub copy_overwrites: bool,
     /// There's no handover: the coordinator announces the final view right away, and no node reports that it's ready.
@@ -85,6 +85,7 @@ impl Config {
             places: Places::new(placement, virtual_nodes, replicas, choice.servers),
             retry: 200..=400,
             resend: 150..=250,
+            cases: Cases::of(&choice.options),
             bugs: Bugs::default(),
         })
     }

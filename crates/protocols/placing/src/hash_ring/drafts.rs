@@ -7,7 +7,9 @@ use quorum_common::session::Serial;
 use quorum_kernel::NodeId;
 
 use super::{
-    Call, Client, HashRing, KeyCopy, Message, Nodes, Note, Outcome, Phase, View, ViewCoordinator, disk::Write,
+    Call, Client, HashRing, KeyCopy, Message, Nodes, Note, Outcome, Phase, View, ViewCoordinator,
+    cases::{Cases, Owners},
+    disk::Write,
 };
 use crate::Handler;
 
@@ -27,8 +29,8 @@ impl Handler<'_, '_, HashRing, ViewCoordinator> {
 
     /// Whether the clients get this view without asking. They only need to hear of a handover if they take part in it.
     pub(super) fn pushes(&self, view: View) -> bool {
-        let bugs = self.config.bugs;
-        bugs.pushes_views && !(view.is_changing() && bugs.writes_to_old)
+        let Cases { read, save, .. } = self.config.cases;
+        self.config.bugs.pushes_views && !(view.is_changing() && read.is_none() && save == Some(Owners::Old))
     }
 
     /// Whether the current handover ends with the timer, whichever nodes are ready.

@@ -69,6 +69,7 @@
 //! - A server that loses its disk (a wipe) comes back empty, but still counts toward majorities, so the properties
 //!   don't have to hold then.
 
+mod cases;
 mod client;
 mod config;
 mod disk;

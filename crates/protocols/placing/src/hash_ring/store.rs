@@ -63,11 +63,19 @@ impl Handler<'_, '_, HashRing, ()> {
             self.fx.rule("serve");
             // An older or repeated value isn't saved. It's still acknowledged, because the node has one that's at
             // least as new.
-            if self.disk().items.get(&key).is_none_or(|held| item.version > held.version) {
+            if self.is_newer(&key, &item) {
                 self.fx.force(Write::Item { key, item });
             }
             self.fx.send(client, Message::Stored { epoch: view.epoch, serial });
         }
+    }
+
+    /// Whether a value replaces the one that this node has.
+    fn is_newer(&self, key: &str, item: &Item) -> bool {
+        let Some(held) = self.disk().items.get(key) else { return true };
+        let (new, old) = (item.version, held.version);
+        let has_later_writer = (new.client, new.boot) > (old.client, old.boot);
+        self.config.cases.replaces(new.number.cmp(&old.number), has_later_writer).unwrap_or(new > old)
     }
 
     // Views.
@@ -175,10 +183,7 @@ impl Handler<'_, '_, HashRing, ()> {
             // The copy is from an earlier handover, or it's a duplicate.
             return;
         }
-        let wins = |(key, item): &KeyCopy| {
-            let held = self.disk().items.get(key);
-            self.config.bugs.copy_overwrites || held.is_none_or(|held| item.version > held.version)
-        };
+        let wins = |(key, item): &KeyCopy| self.config.bugs.copy_overwrites || self.is_newer(key, item);
         let newer: Vec<KeyCopy> = items.into_iter().filter(wins).collect();
         let was_ready = self.is_ready();
         self.fx.rule("take-over");

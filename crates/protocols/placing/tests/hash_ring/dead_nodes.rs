@@ -6,7 +6,7 @@ use quorum_testing::random::Random;
 
 use crate::hash_ring::{
     harness::{Harness, ONE, Queries, new_cluster},
-    walks::{choose, cluster_of},
+    walks::{WALKS, cluster_of},
 };
 
 /// Delivers messages and fires timers, without repairing anything.
@@ -71,7 +71,7 @@ fn whenever_a_node_dies_forcing_it_out_ends_the_change() {
         let spare = cluster.world().members().servers;
         answers(&mut cluster, &format!("invoke c1 join n{spare}"));
         for _ in 0..random.below(300) {
-            let action = choose(&cluster, &mut random);
+            let action = WALKS.choose(&cluster, &mut random);
             // c2 has to be free for the removal.
             if !matches!(&action, Action::Step(Step::Invoke { client, .. }) if client.number() == 2) {
                 cluster.act(&action).expect("the action is enabled");

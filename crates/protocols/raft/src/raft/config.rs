@@ -3,8 +3,10 @@
 use quorum_common::voters::Voters;
 use quorum_kernel::{After, BadChoice, Choice, Members, Setting};
 
+use super::cases::Cases;
+
 /// The settings that people can change, besides the size.
-pub const SETTINGS: &[Setting] = &[READS, ELECTION_TIMEOUT, NO_OP, PIPELINING, WAIT_FOR_ALL];
+pub const SETTINGS: &[Setting] = &[READS, ELECTION_TIMEOUT, NO_OP, PIPELINING, WAIT_FOR_ALL, BATCH];
 /// The settings whose values have names.
 pub const NAMED: &[(&str, &[&str])] =
     &[(READS.id, &["raft-reads-log", "raft-reads-any-server", "raft-reads-read-index", "raft-reads-lease"])];
@@ -12,6 +14,7 @@ pub const NAMED: &[(&str, &[&str])] =
 const READS: Setting = Setting { id: "reads", default: 0, min: 0, max: 3 };
 /// The shortest election timeout. The longest is twice as long. Searches with bounded time need a very short one.
 const ELECTION_TIMEOUT: Setting = Setting { id: "election-timeout", default: 150, min: 5, max: 1_000 };
+const BATCH: Setting = Setting { id: "batch", default: 64, min: 1, max: 64 };
 const NO_OP: Setting = Setting::switch("no-op", true);
 const PIPELINING: Setting = Setting::switch("pipelining", true);
 const WAIT_FOR_ALL: Setting = Setting::switch("wait-for-all", false);
@@ -54,6 +57,8 @@ pub struct Config {
     pub pipelining: bool,
     /// Whether a commit needs every server instead of a majority. Then one crash stops all commits.
     pub wait_for_all: bool,
+    /// The cases that a learner or a variant has decided.
+    pub cases: Cases,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
 }
@@ -63,11 +68,6 @@ pub struct Config {
 pub struct Bugs {
     /// A server forgets its vote when it restarts, so it can vote twice in the same term.
     pub forgets_vote: bool,
-    /// A server votes without comparing logs.
-    pub no_log_check: bool,
-    /// A leader treats an entry from an earlier term as committed as soon as it's on a majority (figure 8). So it
-    /// doesn't start with a no-op.
-    pub commits_old_term: bool,
     /// A new leader deletes all entries that it doesn't know to be committed.
     pub leader_overwrites: bool,
     /// A server answers before it writes. If it crashes in between, it has promised something that it doesn't remember.
@@ -96,10 +96,6 @@ pub struct Bugs {
     pub checks_index_only: bool,
     /// Instead of checking the previous entry, a follower checks that its log is as long as the leader expects.
     pub checks_length_only: bool,
-    /// A voter only compares the lengths of the logs.
-    pub longest_log: bool,
-    /// A voter only compares the terms of the last entries.
-    pub last_term_only: bool,
 }
 
 /// Where a server puts another server's entry, if there's no leader.
@@ -126,6 +122,7 @@ impl Config {
             no_op: true,
             pipelining: true,
             wait_for_all: false,
+            cases: Cases::default(),
             bugs: Bugs::default(),
         }
     }
@@ -140,6 +137,8 @@ impl Config {
             no_op: NO_OP.of(&choice.options)? == 1,
             pipelining: PIPELINING.of(&choice.options)? == 1,
             wait_for_all: WAIT_FOR_ALL.of(&choice.options)? == 1,
+            batch: BATCH.of(&choice.options)? as usize,
+            cases: Cases::of(&choice.options),
             ..Self::new(choice.servers, choice.clients)
         })
     }

@@ -87,7 +87,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     fn note_outdated_log(&mut self, candidate: NodeId, theirs: LogEnd) {
         if P::IS_TEXTBOOK {
             let own = self.disk().log.end().term;
-            let later_term = (own > theirs.term && !self.config.bugs.longest_log).then_some(own);
+            let later_term = (own > theirs.term && !self.config.cases.ignores_last_term()).then_some(own);
             self.fx.note(Note::RefusedVote { candidate, later_term });
         }
     }
@@ -96,16 +96,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     /// terms are the same, the longer log wins (§5.4.1).
     fn is_up_to_date(&self, theirs: LogEnd) -> bool {
         let own = self.disk().log.end();
-        let bugs = &self.config.bugs;
-        if bugs.no_log_check {
-            true
-        } else if bugs.longest_log {
-            theirs.index >= own.index
-        } else if bugs.last_term_only {
-            theirs.term >= own.term
-        } else {
-            (theirs.term, theirs.index) >= (own.term, own.index)
-        }
+        let by_the_paper = (theirs.term, theirs.index) >= (own.term, own.index);
+        self.config.cases.vote(theirs, own).unwrap_or(by_the_paper)
     }
 
     /// Counts a server's vote, unless it's from an earlier term.
@@ -153,7 +145,6 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         self.reset_heartbeat_timer();
         self.ask_for_lease();
         self.fx.rule("win");
-        let adds_no_op = self.config.no_op && !self.config.bugs.commits_old_term;
-        if adds_no_op { self.create_entry(kept, None) } else { self.heartbeat() }
+        if self.config.no_op { self.create_entry(kept, None) } else { self.heartbeat() }
     }
 }

@@ -64,6 +64,7 @@
 //!   loses its disk reuses its serial numbers, and can get answers to its earlier commands.
 //! - A forced write is either completely on disk or not at all. Torn and corrupt writes aren't modeled.
 
+mod cases;
 mod config;
 mod disk;
 pub(crate) mod dispatch;

@@ -239,8 +239,13 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         let Role::Leader(leader) = &self.state.role else { return };
         let voters = self.voters();
         let quorum = if self.config.wait_for_all { voters.needing(voters.all().len()) } else { voters };
-        let index = leader.on_quorum(quorum, self.state.commit_index);
         let disk = self.fx.disk();
+        if self.config.cases.decide_commits() {
+            let last =
+                self.config.cases.last_to_commit(leader, (&disk.log, disk.term), quorum, self.state.commit_index);
+            return last.into_iter().for_each(|index| self.commit_as_leader(index));
+        }
+        let index = leader.on_quorum(quorum, self.state.commit_index);
         if index <= self.state.commit_index {
             // No further entry has reached a majority.
             return;
@@ -250,11 +255,15 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         // "Only log entries from the leader's current term are committed by counting replicas" (§5.4.2).
         let term = disk.term;
         assert!(created <= term, "no entry is newer than its leader's term");
-        if created == term || self.config.bugs.commits_old_term {
-            self.fx.rule("commit");
-            self.fx.note(Note::Committed { term, index });
-            self.commit_up_to(index);
+        if created == term {
+            self.commit_as_leader(index);
         }
+    }
+
+    fn commit_as_leader(&mut self, index: Index) {
+        self.fx.rule("commit");
+        self.fx.note(Note::Committed { term: self.term(), index });
+        self.commit_up_to(index);
     }
 
     /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (figure 2).

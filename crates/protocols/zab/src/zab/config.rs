@@ -1,11 +1,15 @@
 //! The configuration of a cluster.
 
+use core::cmp::Ordering;
+
 use quorum_common::service::Service;
 use quorum_kernel::{After, BadChoice, Choice, Members, Setting};
 
 use super::{
+    cases::Cases,
     disk::Disk,
     history::{Epoch, Index, Zxid},
+    state::LeaderPhase,
 };
 
 /// The size, timing and rules of a cluster. Times are in ticks of one millisecond.
@@ -30,6 +34,8 @@ pub struct Config {
     pub local_reads: bool,
     /// Whether a leader waits for all servers to save a transaction or its history. That's safe, but one crash stops it.
     pub waits_for_all: bool,
+    /// The cases that a learner or a variant has decided.
+    pub cases: Cases,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
 }
@@ -52,10 +58,6 @@ pub struct Bugs {
     pub epoch_before_history: bool,
     /// A follower delivers proposals without waiting for the commit.
     pub delivers_proposals: bool,
-    /// The primary commits a transaction as soon as it has saved it.
-    pub commits_alone: bool,
-    /// With each ping, the primary commits all transactions that still lack a quorum.
-    pub commits_at_timeout: bool,
     /// A follower acknowledges a new leader's history before that's on disk (ZOOKEEPER-4646).
     pub acks_before_saving: bool,
     /// The accepted epoch decides how recent a history is, although a server accepts it before it has the history.
@@ -127,6 +129,7 @@ impl Config {
             window: WINDOW.default.into(),
             local_reads: false,
             waits_for_all: false,
+            cases: Cases::default(),
             bugs: Bugs::default(),
         }
     }
@@ -137,6 +140,7 @@ impl Config {
             window: WINDOW.of(&choice.options)?.into(),
             local_reads: LOCAL_READS.of(&choice.options)? == 1,
             waits_for_all: WAIT_FOR_ALL.of(&choice.options)? == 1,
+            cases: Cases::of(&choice.options),
             ..Self::new(choice.servers, choice.clients)
         })
     }
@@ -147,8 +151,9 @@ impl Config {
     }
 
     /// How many servers have to save a transaction, or a new leader's history, before it's committed.
-    pub(super) fn copies_needed(&self) -> usize {
-        if self.waits_for_all { self.members.servers.into() } else { self.quorum() }
+    pub(super) fn copies_needed(&self, phase: LeaderPhase) -> usize {
+        let case = if phase == LeaderPhase::Synchronization { self.cases.serves } else { self.cases.majority[0] };
+        if case.unwrap_or(!self.waits_for_all) { self.quorum() } else { self.members.servers.into() }
     }
 
     /// The epoch that says how recent a server's history is.
@@ -160,5 +165,10 @@ impl Config {
     /// history's last transaction.
     pub fn recency(&self, current_epoch: Epoch, last: Zxid) -> (Epoch, Zxid) {
         (if self.bugs.ignores_epoch { 0 } else { current_epoch }, last)
+    }
+
+    /// Compares two results of [`Config::recency`].
+    pub(super) fn compare(&self, one: (Epoch, Zxid), other: (Epoch, Zxid)) -> Ordering {
+        self.cases.compare(one, other).unwrap_or(one.cmp(&other))
     }
 }

@@ -111,7 +111,12 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
 
     fn vote_for(&mut self, vote: Vote) {
         assert!(matches!(self.state.role, Role::Looking(_)), "a vote is final once the server leads or follows");
-        assert!(!self.is_better(self.own_vote(), vote), "a server never votes for a worse server than itself");
+        // A learner's table can order three histories in a circle.
+        let is_excused = self.config.cases.decide_recency();
+        assert!(
+            is_excused || !self.is_better(self.own_vote(), vote),
+            "a server never votes for a worse server than itself"
+        );
         self.state.vote = vote;
         self.fx.note(Note::Votes { leader: vote.leader });
         self.fx.cancel_timer(Timer::Decide);
@@ -124,7 +129,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         if self.config.bugs.id_first {
             return (theirs.leader, recency(theirs)) > (ours.leader, recency(ours));
         }
-        (recency(theirs), theirs.leader) > (recency(ours), ours.leader)
+        self.config.compare(recency(theirs), recency(ours)).then(theirs.leader.cmp(&ours.leader)).is_gt()
     }
 
     /// Counts the votes. Once a quorum agrees with this server, it waits a little for a better vote. If all servers

@@ -125,7 +125,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         }
         // In the paper, the leader now takes over the most recent history of its quorum (step l.1.2). This leader was
         // elected because its own history was the most recent. If that turns out to be wrong, it steps down.
-        if current_epoch.is_some_and(|epoch| config.recency(epoch, last) > ours) {
+        if current_epoch.is_some_and(|epoch| config.compare(config.recency(epoch, last), ours).is_gt()) {
             return self.abandon(AbandonReason::Behind);
         }
         self.maybe_synchronize();
@@ -214,7 +214,9 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     pub fn maybe_establish(&mut self) {
         let config = self.config;
         let Some(leading) = self.leading() else { return };
-        if leading.count(Learner::is_synchronized) < config.copies_needed() && !config.bugs.active_too_early {
+        if leading.count(Learner::is_synchronized) < config.copies_needed(LeaderPhase::Synchronization)
+            && !config.bugs.active_too_early
+        {
             // Until a quorum has saved the history, a later leader could still drop its end.
             return;
         }
@@ -263,7 +265,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
 
     /// Step l.3.2: a transaction is committed once a quorum has it. This happens in order.
     fn maybe_commit(&mut self) {
-        self.commit_with(if self.config.bugs.commits_alone { 1 } else { self.config.copies_needed() });
+        let is_alone_enough = self.config.cases.minority[0] == Some(true);
+        self.commit_with(if is_alone_enough { 1 } else { self.config.copies_needed(LeaderPhase::Broadcast) });
     }
 
     /// Commits the transactions that this many servers have, including the primary.
@@ -296,8 +299,10 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         for learner in leading.followers_where(Learner::is_synchronized) {
             self.fx.send(learner, Message::Ping);
         }
-        if self.config.bugs.commits_at_timeout {
+        if self.config.cases.minority[1] == Some(true) {
             self.commit_with(1);
+        } else if self.config.cases.majority[1] == Some(true) {
+            self.commit_with(self.config.quorum());
         }
     }
 

@@ -98,6 +98,7 @@
 //! - A forced write is either on disk or it isn't. Torn and corrupt writes aren't modeled.
 
 mod broadcast;
+mod cases;
 mod config;
 mod deliver;
 mod deployment;

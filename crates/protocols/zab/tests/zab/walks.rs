@@ -1,61 +1,36 @@
-//! Random walks: apply enabled actions in random order, and check every safety property after each one. Then heal all
-//! faults, and check that the cluster makes progress again.
+//! Random walks, and then progress once all faults are healed.
 
-use quorum_kernel::{Action, NodeId, Status, Step};
+use quorum_kernel::{Action, Step};
 use quorum_sim::LabeledAction;
-use quorum_testing::{random::Random, scripted::SETTLE_EVENTS_MAX};
+use quorum_testing::{scripted::SETTLE_EVENTS_MAX, walks::Walks};
 use quorum_zab::zab::{Timer, Zab};
 
 use crate::zab::harness::{Harness, Queries};
 
-/// An action's relative probability. Faults have to be rare, or the cluster would never make progress.
-fn weight(action: &Action<Zab>) -> usize {
-    match action {
-        Action::Step(Step::Deliver { .. }) => 40,
-        Action::Step(Step::Disconnect { .. }) => 30,
-        Action::Step(Step::Fire { timer: Timer::Decide, .. }) => 12,
-        Action::Step(Step::Restart(_)) => 30,
-        Action::Step(Step::Fire { .. }) => 1,
-        Action::Step(_) | Action::Cut { .. } | Action::Crash { .. } | Action::Drop { .. } => 1,
-        Action::Heal { .. } => 8,
-        _ => 0,
-    }
-}
-
-fn choose(cluster: &Harness, random: &mut Random, request_count: &mut u32) -> Action<Zab> {
-    let client = NodeId::client(1);
-    if random.below(10) == 0 && cluster.world().node(client).status == Status::Up {
-        *request_count += 1;
-        let request = format!("append x {request_count}.").parse().expect("the command is valid");
-        return Action::Step(Step::Invoke { client, request });
-    }
-    // A larger cluster has many more links that can fail, so progress needs more weight.
-    let boost = usize::from(cluster.world().members().servers.max(3) - 2);
-    let weight = |action: &Action<Zab>| match weight(action) {
-        fault @ ..=1 => fault,
-        progress => progress * boost,
-    };
-    let action = random.weighed(cluster.world().enabled(), weight).expect("a crash is always possible");
-    match action {
-        Action::Step(step) if !step.node().is_client() && random.below(40) == 0 => {
-            let effects = cluster.world().effects_of(&step, None).unwrap_or(0);
-            Action::CrashDuring { step, after: random.below(effects + 1), keep: 0 }
+const WALKS: Walks<Zab> = Walks {
+    requests: 10,
+    request: &|_, _, random| Some(format!("append x {}.", random.below(1_000_000))),
+    torn_steps: Some(40),
+    weight: &|world, action| {
+        // A larger cluster has many more links that can fail, so progress needs more weight.
+        let boost = usize::from(world.members().servers.max(3) - 2);
+        match action {
+            Action::Step(Step::Deliver { .. }) => 40 * boost,
+            Action::Step(Step::Disconnect { .. } | Step::Restart(_)) => 30 * boost,
+            Action::Step(Step::Fire { timer: Timer::Decide, .. }) => 12 * boost,
+            Action::Heal { .. } => 8 * boost,
+            Action::Step(_) | Action::Cut { .. } | Action::Crash { .. } | Action::Drop { .. } => 1,
+            _ => 0,
         }
-        action => action,
-    }
-}
+    },
+};
 
 /// Runs and checks one random walk. Returns the number of answered requests.
 fn walk(seed: u64, servers: u8, steps: u32) -> usize {
     // A small window needs snapshots, a large one does not.
     let window = [1, 3, 100][usize::try_from(seed % 3).expect("the index fits in a usize")];
     let mut cluster = Harness::with(&format!("servers={servers} clients=1 window={window}"));
-    let (mut random, mut request_count) = (Random(seed), 0);
-    for _ in 0..steps {
-        let action = choose(&cluster, &mut random, &mut request_count);
-        cluster.act(&action).expect("an enabled action succeeds");
-        assert_eq!(cluster.violated, None, "seed {seed}\n{}", cluster.logs());
-    }
+    WALKS.check(&mut cluster, seed, steps);
     heal_and_assert_progress(&mut cluster, seed);
     cluster.replies.len()
 }

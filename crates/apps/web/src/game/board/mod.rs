@@ -12,7 +12,7 @@ use gloo::timers::callback::Timeout;
 use quorum_board::{
     Press, Screen,
     frame::{Frame, Place, Verb},
-    screen::{Advice, Replay, Task},
+    screen::{Advice, Replay, Stage, Task},
     table::Table,
 };
 use quorum_kernel::NodeId;
@@ -70,13 +70,11 @@ pub fn Board(BoardProps { screen, press, on_settled, has_details }: &BoardProps)
         }
         _ => Vec::new(),
     };
-    let hinted = match &screen.task {
-        Task::Play { advice: Some(Advice::Winnable { next, .. }), .. } => next.as_deref(),
-        _ => None,
-    };
+    let hinted = if let Some(Advice::Winnable { next, .. }) = screen.advice() { next.as_deref() } else { None };
     let blocker = if let Task::Won { blocker, .. } = screen.task { blocker } else { None };
     let moves = Moves { frame, hinted, suspects: &suspects, blocker, press, is_twin: false, has_details: *has_details };
-    let is_gremlins = screen.replay.is_some() && matches!(screen.task, Task::Repair { .. } | Task::Sheet { .. });
+    let is_gremlins =
+        screen.replay.is_some() && matches!(screen.task, Task::Repair { .. } | Task::Write { .. } | Task::Sheet { .. });
     let deliveries = frame.moves.iter().find(|offer| offer.verb == Verb::Deliver).and_then(|offer| offer.left);
     let has = |verb| frame.moves.iter().any(|offer| offer.verb == verb);
     let are_held = has(Verb::LetGo) && !has(Verb::Deliver) && !frame.letters.is_empty();
@@ -244,9 +242,12 @@ fn use_frame_index(screen: &Rc<Screen>) -> usize {
 fn use_autoplay(screen: &Rc<Screen>, press: &Callback<Press>, is_settled: bool) -> Callback<usize> {
     // Each answer shows a run of its own.
     let options: Vec<_> = screen.rules.iter().map(|rule| rule.option.clone()).collect();
-    let run = (screen.step, screen.saved.answers.clone(), options);
+    let run = (screen.step, screen.saved.answers.clone(), screen.saved.writing.clone(), options);
     let stopped = use_state(|| None);
-    let is_waiting = matches!(screen.task, Task::Tour { is_waiting: true, .. });
+    // Once the guilty case is found, the board stays at the move that it has decided.
+    let is_explained = matches!(screen.task, Task::Write { .. })
+        && matches!(screen.saved.writing.stage, Stage::Deciding | Stage::Passed);
+    let is_waiting = is_explained || matches!(screen.task, Task::Tour { is_waiting: true, .. });
     // A lecturer sets the pace, and can take back each press.
     let is_lecture = use_query().layout == Layout::Lecture;
     let is_playing = is_settled && !is_waiting && !is_lecture && stopped.as_ref() != Some(&run);

@@ -44,8 +44,9 @@ impl Draft {
                     None => self.change_list(&format!("{path}/options"), |options| options[..=at].rotate_right(1)),
                 }
             }
-            if !rule.since.iter().all(is_step) {
-                self.set(&format!("{path}/since"), Value::Null);
+            if let Some(since) = rule.since.as_ref().filter(|id| !is_step(id)) {
+                let mut later = before.steps.iter().map(|step| step.id().to_owned()).skip_while(|id| id != since);
+                self.set(&format!("{path}/since"), json!(later.find(is_step)));
             }
         }
         // The finale still has to refute the options of a repair that's gone.

@@ -65,7 +65,13 @@ impl LevelForm<'_> {
         let current = options.iter().find(|(id, _)| in_force.contains(id)).cloned().unwrap_or_default();
         self.editor.list((&format!("rule-{}", rule.id), self.sentence(rule)), current, options, move |editor, id| {
             let rules = json!(game.with_option(in_force.clone(), &id));
-            editor.edit_step(step, |draft| draft.set(&format!("{}/rules", draft.path(step)), rules));
+            // Some of the moves that lead to the position may be impossible under the other rule.
+            let start = game.steps[step].level().into_iter().flat_map(|level| &level.start);
+            let start = Vec::from_iter(start.map(|it| if it.ends_with('?') { it.clone() } else { format!("{it}?") }));
+            editor.edit_step(step, |draft| {
+                draft.set(&format!("{}/rules", draft.path(step)), rules);
+                draft.set(&format!("{}/start", draft.path(step)), json!(start));
+            });
         })
     }
 

@@ -214,3 +214,15 @@ fn moving_or_removing_a_step_of_a_game_leaves_the_rules_of_the_others() {
         prose(&removed);
     }
 }
+
+#[test]
+fn the_finale_still_refutes_the_options_of_a_repair_that_was_removed() {
+    let raft = bundle(Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../lessons/invent-raft")));
+    let mut draft = Draft::open(&raft).expect("it's a lesson");
+    // One has sentences, and the other one a table.
+    [6, 1].into_iter().for_each(|step| apply(&mut draft, &[], |draft| draft.remove(step)));
+    assert_eq!(draft.game().expect("a game").rules()[1].since.as_deref(), Some("split-vote"));
+    let finale = (0..draft.step_count()).find(|step| draft.kind(*step) == "sheet").expect("a finale");
+    let board = quorum_board::AnyBoard::of::<quorum_raft::raft::Raft>();
+    assert_eq!(draft.game().expect("a game").check(board, finale), Ok(()));
+}

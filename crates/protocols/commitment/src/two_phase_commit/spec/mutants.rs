@@ -3,7 +3,7 @@
 use quorum_kernel::Mutant;
 
 use super::searches::{ASK, AUDIT, CRASH_AND_ASK, OLD_REQUEST, PASSED_ON, TOO_MUCH, TWO_TIMEOUTS, TWO_TRANSFERS, only};
-use crate::two_phase_commit::Config;
+use crate::two_phase_commit::{Config, Decision};
 
 /// The buggy variants, each with the property that it breaks, and the search that shows it.
 pub const MUTANTS: &[Mutant<Config>] = &[
@@ -11,9 +11,9 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         config.bugs.commit_before_record = true;
     }),
     Mutant::new("forgets-yes", "money-conserved", CRASH_AND_ASK, |config| config.bugs.forgets_yes = true),
-    Mutant::new("aborts-in-doubt", "one-decision", ASK, |config| config.bugs.aborts_in_doubt = true),
+    Mutant::new("aborts-in-doubt", "one-decision", ASK, |config| config.cases.silence = Some(Decision::Abort)),
     Mutant::new("commits-without-record", "one-decision", CRASH_AND_ASK, |config| {
-        config.bugs.commits_without_record = true;
+        config.cases.unknown = Some(Some(Decision::Commit));
     }),
     Mutant::new("forgets-early", "one-decision", ASK, |config| config.bugs.forgets_early = true),
     Mutant::new("no-locks", "no-overdraft", TWO_TRANSFERS, |config| config.bugs.no_locks = true),
@@ -31,7 +31,9 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         (config.bugs.no_locks, config.bugs.rechecks_at_commit) = (true, true);
     }),
     Mutant::new("never-asks", "all-decide", only("all-decide", CRASH_AND_ASK), |config| config.bugs.never_asks = true),
-    Mutant::new("commits-in-doubt", "commit-needs-every-yes", ASK, |config| config.bugs.commits_in_doubt = true),
+    Mutant::new("commits-in-doubt", "commit-needs-every-yes", ASK, |config| {
+        config.cases.silence.get_or_insert(Decision::Commit);
+    }),
     Mutant::new("commits-if-both-voted", "one-decision", TWO_TIMEOUTS, |config| {
         config.bugs.commits_if_both_voted = true
     }),

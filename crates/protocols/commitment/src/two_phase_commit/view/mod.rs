@@ -29,6 +29,7 @@ impl LabProtocol for TwoPhaseCommit {
     const VERSION: u32 = 2;
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
+    const CASES: &'static [quorum_kernel::CaseTable] = super::cases::TABLES;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;

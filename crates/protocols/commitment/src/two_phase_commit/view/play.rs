@@ -100,7 +100,7 @@ impl Playable for TwoPhaseCommit {
             COORDINATOR if explain::collecting(world) > 0 => "tpc-board-stop-waiting",
             COORDINATOR => "tpc-board-repeat",
             _ if node.is_client() => "tpc-board-try-again",
-            _ if bugs.aborts_in_doubt || bugs.commits_in_doubt || bugs.never_asks => "tpc-board-stop-waiting",
+            _ if world.config().cases.silence.is_some() || bugs.never_asks => "tpc-board-stop-waiting",
             _ => "tpc-board-ask",
         })
     }
@@ -185,6 +185,9 @@ fn cause<'a>(event: &Event<'a, TwoPhaseCommit>) -> Option<&'a Message> {
 fn on_arrival(Event { before, .. }: &Event<'_, TwoPhaseCommit>, node: NodeId, message: &Message) -> Option<Remark> {
     let (rule, id) = match (message, before.node(node).disk.state_of(transaction(message)?)) {
         (Message::Inquiry(tx), _) if node == COORDINATOR => ("presume", coordinator_answer(before, *tx)?),
+        (Message::Inquiry(_), state) if let Some(verdict) = before.config().cases.help(state) => {
+            ("help", advice(verdict))
+        }
         (Message::Inquiry(_), None) => ("help", "tpc-board-says-never-voted"),
         (Message::Inquiry(_), Some(TransactionState::InDoubt(_))) => ("help", "tpc-board-says-uncertain"),
         (Message::Inquiry(_), Some(TransactionState::Ended(Decision::Commit))) => {
@@ -202,15 +205,25 @@ fn on_arrival(Event { before, .. }: &Event<'_, TwoPhaseCommit>, node: NodeId, me
 
 fn coordinator_answer(world: &World<TwoPhaseCommit>, tx: TxId) -> Option<&'static str> {
     let memory = table::coordinator(world)?;
+    let cases = world.config().cases;
     Some(if memory.collecting.contains_key(&tx) {
-        "tpc-board-says-undecided"
+        cases.collecting.map_or("tpc-board-says-undecided", advice)
     } else if memory.committing.contains_key(&tx) {
-        "tpc-board-says-has-record"
-    } else if world.config().bugs.commits_without_record {
+        cases.recorded.map_or("tpc-board-says-has-record", advice)
+    } else if cases.unknown == Some(Some(Decision::Commit)) {
         "tpc-board-says-presumes-commit"
     } else {
-        "tpc-board-says-presumes-abort"
+        cases.unknown.map_or("tpc-board-says-presumes-abort", advice)
     })
+}
+
+/// An answer from a learner's table, which gives no reason.
+fn advice(verdict: Option<Decision>) -> &'static str {
+    match verdict {
+        Some(Decision::Commit) => "tpc-board-says-commit",
+        Some(Decision::Abort) => "tpc-board-says-abort",
+        None => "tpc-board-says-wait",
+    }
 }
 
 /// A participant only speaks once its vote is sent, because it can crash before that.
@@ -237,6 +250,7 @@ fn coordinator_note(event: &Event<'_, TwoPhaseCommit>, note: &Note) -> Option<Re
     let (rule, id) = match (note, cause(event)) {
         // After a restart, it only repeats an old decision.
         (Note::Decided { .. }, _) if table::coordinator(event.before).is_none() => return None,
+        (Note::Decided { .. }, Some(Message::Inquiry(_))) => return None,
         (Note::Decided { decision: Decision::Commit, .. }, Some(_)) if !bugs.one_yes_commits => {
             ("vote", "tpc-board-says-all-yes")
         }

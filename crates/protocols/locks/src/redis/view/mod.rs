@@ -28,6 +28,7 @@ impl<K: Deployment> LabProtocol for Lock<K> {
     const ID: &'static str = K::ID;
     const MUTANTS: &'static [Mutant<Config>] = K::MUTANTS;
     const SETTINGS: &'static [Setting] = K::SETTINGS;
+    const CASES: &'static [quorum_kernel::CaseTable] = super::cases::TABLES;
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = match K::SCHEME {
         // This work only fits if renewals succeed. Without fencing, exclusion depends on them too.
         Scheme::Single => &[&[("renews", 2), ("work", 400)], &[("renews", 2), ("work", 400), ("fencing", 0)]],

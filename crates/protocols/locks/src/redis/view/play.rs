@@ -164,11 +164,13 @@ fn answer(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, outc
 }
 
 /// Why Redis ignores a delete. A waiting client cleans up after each refusal, which isn't worth a remark.
-fn kept_key(Event { before, .. }: &Event<'_, RedisLock>, node: NodeId, by: Token) -> Option<Remark> {
+fn kept_key(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, by: Token) -> Option<Remark> {
     let owner = table::redis(before, node)?.store.owner()?;
     let is_waiting = table::client(before, by.client).is_some_and(|client| client.phase == Phase::Waiting);
-    (owner != by && !is_waiting)
-        .then(|| Remark::refuses(node, "release", text!("locks-board-says-other-id", person = by.client)))
+    if owner == by || table::redis(after, node)?.store.owner().is_none() {
+        return None;
+    }
+    (!is_waiting).then(|| Remark::refuses(node, "release", text!("locks-board-says-other-id", person = by.client)))
 }
 
 fn server_comment(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, note: &Note) -> Option<Remark> {
@@ -183,7 +185,9 @@ fn server_comment(Event { before, after, .. }: &Event<'_, RedisLock>, node: Node
             ("release", text!("locks-board-says-released", person = by.client))
         }
         Note::Unlocked { held, by } => {
-            ("release", text!("locks-board-says-deleted", person = by.client, owner = held.client))
+            let id =
+                if held.client == by.client { "locks-board-says-deleted-later" } else { "locks-board-says-deleted" };
+            ("release", text!(id, person = by.client, owner = held.client))
         }
         Note::Expired { held } => ("expire", text!("locks-board-says-expired", person = held.client)),
         Note::Extended { held } => {
@@ -192,14 +196,17 @@ fn server_comment(Event { before, after, .. }: &Event<'_, RedisLock>, node: Node
         }
         Note::Rejoined => ("save", text!("locks-board-says-rested")),
         Note::Promoted { .. } => ("save", text!("locks-board-says-promoted")),
-        Note::Read(Pass { fence: 0, .. }) => ("work", text!("locks-board-says-count", value = resource.value)),
+        Note::Read(Pass { fence, .. }) if *fence == 0 || *fence != after.node(node).disk.resource.highest => {
+            ("work", text!("locks-board-says-count", value = resource.value))
+        }
         Note::Read(Pass { fence, .. }) => ("fence", text!("locks-board-says-seen", value = resource.value, fence)),
         Note::Accepted { pass, value } if *value <= resource.value => {
             ("work", text!("locks-board-says-replaced", person = pass.token.client, old = resource.value, value))
         }
         Note::Accepted { pass, value } => ("work", text!("locks-board-says-saved", person = pass.token.client, value)),
         Note::Rejected(Pass { fence, .. }) => {
-            let words = text!("locks-board-says-too-old", fence, highest = resource.highest);
+            let id = if *fence < resource.highest { "locks-board-says-too-old" } else { "locks-board-says-no-token" };
+            let words = text!(id, fence, highest = resource.highest);
             return Some(Remark::refuses(node, "fence", words));
         }
         _ => return None,

@@ -301,6 +301,7 @@ paxos-board-keeps = No. I’m staying with { $value }.
 paxos-board-refuses-voted = No. I’ve already voted in round { $round }.
 paxos-board-refuses-promised = No. I made a promise to round { $round }.
 paxos-board-reserved = No. I’m reserved for { $person }.
+paxos-board-ignores = No. I refuse this round.
 paxos-board-remembers = I’m back, and I remember round { $round }.
 paxos-board-forgets = I’m back. Round { $round }? Never heard of it.
 paxos-board-adopts = Then I have to propose { $value }.

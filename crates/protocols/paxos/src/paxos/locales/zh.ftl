@@ -292,6 +292,7 @@ paxos-board-keeps = 不行，我只认{ $value }。
 paxos-board-refuses-voted = 不行，我已经在第 { $round } 轮投过票了。
 paxos-board-refuses-promised = 不行，我向第 { $round } 轮承诺过。
 paxos-board-reserved = 不行，我只听 { $person } 的。
+paxos-board-ignores = 不行，这一轮我不接受。
 paxos-board-remembers = 我回来了，还记得第 { $round } 轮。
 paxos-board-forgets = 我回来了。第 { $round } 轮？没听说过。
 paxos-board-adopts = 那我只能提议{ $value }了。

@@ -96,7 +96,7 @@ fn vote(ghost: GhostMut<'_>, world: &World<Paxos>, node: NodeId, proposal: &Prop
     }
     let votes = ghost.votes.entry(*ballot).or_default();
     votes.insert(node, value.clone());
-    let chosen = votes.values().filter(|other| *other == value).count() >= world.config().majority();
+    let chosen = votes.values().filter(|other| *other == value).count() >= world.config().votes_to_choose();
     if chosen && ghost.chosen.is_none() {
         ghost.chosen = Some(proposal.clone());
     }
@@ -144,7 +144,7 @@ fn fold_chosen_stays(ghost: GhostMut<'_>, world: &World<Paxos>, happened: &[Trac
 /// greater than n" (§2.2). A promise counts as soon as it's on disk, because the acceptor can send it from then on.
 fn fold_promise_kept(ghost: GhostMut<'_>, world: &World<Paxos>, happened: &[TraceEvent<Paxos>]) {
     // In this variant, an answer to a Prepare doesn't claim to be a promise.
-    if world.config().bugs.no_promises {
+    if world.config().cases.lack_promises() {
         return;
     }
     for event in happened {

@@ -6,7 +6,7 @@ use super::searches::{
     DISAGREEMENT, LARGER_FIRST, LOST_VALUE, MISSED_PREPARE, ONE_PROPOSER, SPLIT, TWO, TWO_AND_CRASH, TWO_REPORTS,
     TWO_VALUES,
 };
-use crate::paxos::Config;
+use crate::paxos::{Config, cases::Reaction};
 
 /// The buggy variants, each with the property that it breaks, and the search that shows it.
 pub const MUTANTS: &[Mutant<Config>] = &[
@@ -22,11 +22,11 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     }),
     Mutant::new("reuses-ballots", "one-value-a-ballot", ONE_PROPOSER, |config| config.bugs.reuses_ballots = true),
     Mutant::new("accept-does-not-promise", "chosen-stays", MISSED_PREPARE, |config| {
-        config.bugs.accept_does_not_promise = true;
+        config.cases.accept[2] = Some(Reaction::Serve);
     }),
     Mutant::new("restores-promise", "chosen-stays", LOST_VALUE, |config| config.bugs.restores_promise = true),
     Mutant::new("promises-once", "decided", SPLIT, |config| config.bugs.promises_once = true),
-    Mutant::new("no-promises", "agreement", DISAGREEMENT, |config| config.bugs.no_promises = true),
+    Mutant::new("no-promises", "agreement", DISAGREEMENT, |config| config.cases.prepare = Some(Reaction::Serve)),
     Mutant::new("adopts-lowest", "agreement", TWO_REPORTS, |config| config.bugs.adopts_lowest = true),
     Mutant::new("no-ballots", "agreement", DISAGREEMENT, |config| config.bugs.no_ballots = true),
     Mutant::new("adopts-only-from-majority", "agreement", DISAGREEMENT, |config| {

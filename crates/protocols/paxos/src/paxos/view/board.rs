@@ -23,7 +23,7 @@ fn row(world: &World<Paxos>, node: &NodeRef<'_, Paxos>) -> BoardRow {
         let Proposal { ballot, value } = proposal;
         // A proposal that a majority has accepted is highlighted.
         let same = acceptors_of(world).filter(|other| other.disk.accepted.as_ref() == Some(proposal)).count();
-        let tone = if same >= world.config().majority() { Tone::Grant } else { Tone::Lead };
+        let tone = if same >= world.config().votes_to_choose() { Tone::Grant } else { Tone::Lead };
         Cell::toned([text!("paxos-board-proposal", value, ballot)], tone)
     });
     let accepted =

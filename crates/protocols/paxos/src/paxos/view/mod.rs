@@ -24,6 +24,7 @@ impl LabProtocol for Paxos {
     const ID: &'static str = "paxos";
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
+    const CASES: &'static [quorum_kernel::CaseTable] = super::cases::TABLES;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::TWO;
@@ -103,7 +104,7 @@ impl Inspect for Paxos {
             State::Server(server) => server,
             State::Client(client) => return client.face(),
         };
-        let needed = config.quorum();
+        let needed = server.phase.needed(config);
         let (icon, tone, caption) = match (&server.phase, &server.chosen, &disk.accepted) {
             (Phase::Preparing(preparing), ..) => {
                 let (ballot, count) = (preparing.ballot, preparing.promises.len());
@@ -154,7 +155,7 @@ impl Inspect for Paxos {
     /// Marks the messages that would be about a promise, if the variant made any. Their letters then have other words.
     fn tag(config: &Config, message: &Message) -> Option<String> {
         let is_about_promise = matches!(message, Message::Prepare(_) | Message::Promise(_) | Message::Nack(_));
-        (config.bugs.no_promises && is_about_promise).then(|| "*".to_owned())
+        (config.cases.lack_promises() && is_about_promise).then(|| "*".to_owned())
     }
 
     fn describe_note(note: &Note) -> Text {
@@ -253,6 +254,6 @@ fn tally(world: &World<Paxos>, ballot: Ballot, proposer: NodeId, server: &Server
         _ => None,
     };
     let counted = |acceptor| has_answered(acceptor).then_some(true);
-    let (needed, acceptors) = (world.config().quorum(), world.config().acceptor_ids());
+    let (needed, acceptors) = (server.phase.needed(world.config()), world.config().acceptor_ids());
     quorum_common::tally::tally(world, proposer, title, needed, acceptors, counted, answer)
 }

@@ -49,7 +49,7 @@ fn attempt(config: &Config, server: &Server, adopted: Option<Text>) -> Option<(T
     };
     match &server.phase {
         Phase::Preparing(own) => {
-            let id = if config.bugs.no_promises { "paxos-picture-asks" } else { "paxos-picture-prepares" };
+            let id = if config.cases.lack_promises() { "paxos-picture-asks" } else { "paxos-picture-prepares" };
             Some((text!(id, round = own.ballot.round), wish(), own.promises.keys().copied().collect()))
         }
         Phase::Accepting(own) => {

@@ -122,7 +122,7 @@ fn answer(Event { before, after, happened }: &Event<'_, Paxos>, node: NodeId, me
                 }
                 None => report(None),
             };
-            if config.bugs.no_promises {
+            if config.cases.lack_promises() {
                 Remark::says(node, "adopt", has)
             } else {
                 Remark::says(node, "promise", text!("paxos-board-promises", has, round = number(config, *ballot)))
@@ -143,9 +143,12 @@ fn answer(Event { before, after, happened }: &Event<'_, Paxos>, node: NodeId, me
 
 /// Why a buggy acceptor ignores a request.
 fn silence(Event { after, happened, .. }: &Event<'_, Paxos>, node: NodeId, message: &Message) -> Option<Remark> {
-    let disk = after.node(node).disk;
+    let (disk, bugs) = (after.node(node).disk, after.config().bugs);
     match message {
         _ if happened.len() > 1 => None,
+        Message::Prepare(_) | Message::Accept(_) if !bugs.promises_once && !bugs.keeps_first_value => {
+            Some(Remark::refuses(node, "promise", text!("paxos-board-ignores")))
+        }
         Message::Prepare(_) => {
             let person = NodeId::client(disk.promised?.proposer.number());
             Some(Remark::refuses(node, "promise", text!("paxos-board-reserved", person)))

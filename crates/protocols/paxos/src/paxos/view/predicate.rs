@@ -173,7 +173,7 @@ fn so_far(world: &World<Paxos>, (ballot, node, server): (Ballot, NodeId, &Server
         Phase::Preparing(preparing) => ("paxos-promised-so-far", preparing.promises.len()),
         _ => unreachable!("the other phases have no ballot"),
     };
-    text!(id, node, ballot, count, needed = world.config().quorum())
+    text!(id, node, ballot, count, needed = server.phase.needed(world.config()))
 }
 
 /// How many running servers know the chosen value.

@@ -138,7 +138,7 @@ fn person(world: &World<Paxos>, past: &[TraceEvent<Paxos>], client: NodeId) -> P
     let proposer = Paxos::agent(config, client);
     let idle = Server::default();
     let server = server(world, proposer).unwrap_or(&idle);
-    let needed = config.quorum();
+    let needed = server.phase.needed(config);
     let status = match (&server.phase, &server.chosen) {
         (_, Some(value)) => text!("paxos-board-is-told", value),
         (Phase::Idle, None) => text!("paxos-board-is-idle"),
@@ -197,7 +197,7 @@ fn heard(config: &Config, past: &[TraceEvent<Paxos>], proposer: NodeId) -> Vec<(
             }
             _ => continue,
         };
-        if answers.len() < config.quorum() && answers.iter().all(|(other, _)| other != from) {
+        if answers.len() < config.promises_needed() && answers.iter().all(|(other, _)| other != from) {
             answers.push((*from, token));
         }
     }

@@ -3,7 +3,7 @@
 use quorum_kernel::Mutant;
 
 use super::searches::{self, JOIN};
-use crate::hash_ring::Config;
+use crate::hash_ring::{Config, cases::Owners};
 
 /// The buggy variants, each with the property that it breaks, and the search that shows it.
 pub const MUTANTS: &[Mutant<Config>] = &[
@@ -13,7 +13,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("switches-early", "acknowledged-kept", JOIN, |config| config.bugs.switches_early = true),
     Mutant::new("same-node", "acknowledged-kept", searches::SAME_NODE, |config| config.places.same_node = true),
     Mutant::new("serves-stale", "one-owner", JOIN, |config| config.bugs.serves_stale = true),
-    Mutant::new("writes-to-old", "acknowledged-kept", JOIN, |config| config.bugs.writes_to_old = true),
+    Mutant::new("writes-to-old", "acknowledged-kept", JOIN, |config| config.cases.save = Some(Owners::Old)),
     Mutant::new("copy-overwrites", "acknowledged-kept", searches::TWO_WRITES, |config| {
         config.bugs.copy_overwrites = true;
     }),
@@ -26,7 +26,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         config.bugs.switches_after_pause = true;
     }),
     Mutant::new("copies-again", "acknowledged-kept", JOIN, |config| {
-        (config.bugs.writes_to_old, config.bugs.sends_dropped_keys) = (true, true);
+        (config.cases.save, config.bugs.sends_dropped_keys) = (Some(Owners::Old), true);
     }),
     Mutant::new("pushes-views", "one-owner", JOIN, |config| {
         (config.bugs.serves_stale, config.bugs.pushes_views) = (true, true);

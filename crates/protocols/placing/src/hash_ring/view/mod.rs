@@ -35,6 +35,7 @@ impl LabProtocol for HashRing {
     const ID: &'static str = "hash-ring";
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
+    const CASES: &'static [quorum_kernel::CaseTable] = super::cases::TABLES;
     const NAMED: &'static [(&'static str, &'static [&'static str])] = config::NAMED;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);

@@ -35,6 +35,7 @@ raft-setting-election-timeout = Shortest election timeout (ms)
 raft-setting-no-op = A new leader adds a no-op
 raft-setting-pipelining = A leader sends more entries without waiting for answers
 raft-setting-wait-for-all = A commit waits for all servers
+raft-setting-batch = The most entries in one message
 
 # Things to try.
 raft-try-1 = Press Play, wait for a leader and crash it. How long is the cluster without a leader?
@@ -293,6 +294,7 @@ raft-board-has-voted-self = No. I voted for myself in term { $term }.
 raft-board-outdated = No. You’re in term { $old }, and I’m in term { $term }.
 raft-board-is-newer = No. My log ends in term { $term }, which is newer than yours.
 raft-board-is-longer = No. My log is longer than yours.
+raft-board-is-refused = No. I don’t vote for such a log.
 raft-board-taken = No. Seat { $seat } isn’t my next free seat.
 raft-board-lacks = I lacked seat { $seat }, so we went back.
 raft-board-differs = Seat { $seat } differed, so we went back.

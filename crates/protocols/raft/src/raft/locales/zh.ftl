@@ -35,6 +35,7 @@ raft-setting-election-timeout = 最短选举超时（ms）
 raft-setting-no-op = 新领导者追加空操作
 raft-setting-pipelining = 领导者不等回复就继续发送条目
 raft-setting-wait-for-all = 提交要等所有服务器
+raft-setting-batch = 一条消息最多携带的条目数
 
 # Things to try.
 raft-try-1 = 点击“播放”，等集群选出领导者，再让领导者崩溃。集群没有领导者的状态会持续多久？
@@ -280,6 +281,7 @@ raft-board-has-voted-self = 不行，任期 { $term } 我投了自己。
 raft-board-outdated = 不行，你在任期 { $old }，我已经在任期 { $term } 了。
 raft-board-is-newer = 不行，我的日志以任期 { $term } 结尾，比你的新。
 raft-board-is-longer = 不行，我的日志比你的长。
+raft-board-is-refused = 不行，这样的日志我不投。
 raft-board-taken = 不行，{ $seat } 号座不是我的下一个空位。
 raft-board-lacks = 我缺 { $seat } 号座，请往回退。
 raft-board-differs = 我们的日志在 { $seat } 号座不一致，请往回退。

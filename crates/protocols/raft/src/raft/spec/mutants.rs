@@ -11,8 +11,12 @@ use crate::raft::{Config, Reads, config::Placement};
 /// The buggy variants, each with the property that it breaks, and the search that shows it.
 pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("forgets-vote", "election-safety", FIRES_AND_CRASH, |config| config.bugs.forgets_vote = true),
-    Mutant::new("no-log-check", "leader-completeness", FIRES_AND_CRASH, |config| config.bugs.no_log_check = true),
-    Mutant::new("commits-old-term", "leader-completeness", FIGURE_8, |config| config.bugs.commits_old_term = true),
+    Mutant::new("no-log-check", "leader-completeness", FIRES_AND_CRASH, |config| config.cases.vote_by([[1; 3]; 3])),
+    Mutant::new("commits-old-term", "leader-completeness", FIGURE_8, |config| {
+        // With a no-op in the same message, a follower would never have the old entry alone.
+        config.no_op = false;
+        config.cases.count_old_copies();
+    }),
     Mutant::new("leader-overwrites", "leader-append-only", FIRES_AND_CRASH, |config| {
         config.bugs.leader_overwrites = true;
     }),
@@ -55,6 +59,8 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("checks-length-only", "state-machine-safety", LEFTOVER_ENTRY, |config| {
         config.bugs.checks_length_only = true;
     }),
-    Mutant::new("longest-log", "leader-completeness", LEFTOVER_ENTRY, |config| config.bugs.longest_log = true),
-    Mutant::new("last-term-only", "leader-completeness", SECOND_ELECTION, |config| config.bugs.last_term_only = true),
+    Mutant::new("longest-log", "leader-completeness", LEFTOVER_ENTRY, |config| config.cases.vote_by([[0, 1, 1]; 3])),
+    Mutant::new("last-term-only", "leader-completeness", SECOND_ELECTION, |config| {
+        config.cases.vote_by([[0; 3], [1; 3], [1; 3]])
+    }),
 ];

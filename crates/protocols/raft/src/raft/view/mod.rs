@@ -34,6 +34,7 @@ impl LabProtocol for Raft {
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     const DEFAULT_SIZE: Members = Members { servers: 5, clients: 1 };
     const SETTINGS: &'static [Setting] = config::SETTINGS;
+    const CASES: &'static [quorum_kernel::CaseTable] = super::cases::TABLES;
     const NAMED: &'static [(&'static str, &'static [&'static str])] = config::NAMED;
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[
         &[("reads", Reads::AnyServer as u32)],

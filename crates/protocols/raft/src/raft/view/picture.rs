@@ -47,7 +47,7 @@ fn status(world: &World<Raft>, id: NodeId) -> Option<Text> {
             let earlier = |id| world.node(id).disk.log.iter().rfind(|entry| entry.term < node.disk.term);
             let [own, theirs] = [id, candidate].map(|id| earlier(id).map_or(0, |entry| entry.term));
             // §5.4.1: the later last term wins, however many copies an entry has.
-            if 0 < own && own < theirs && !bugs.no_log_check && !bugs.longest_log {
+            if 0 < own && own < theirs && !world.config().cases.ignores_last_term() {
                 text!("raft-picture-voted-later", candidate, own, theirs)
             } else {
                 text!("raft-picture-voted", candidate)

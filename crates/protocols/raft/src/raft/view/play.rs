@@ -210,7 +210,8 @@ fn uncounted(Event { after, .. }: &Event<'_, Raft>, node: NodeId) -> Option<Rema
     Some(Remark::refuses(node, "commit", text!("raft-board-too-old", seat, old)))
 }
 
-fn comment(Event { before, after, .. }: &Event<'_, Raft>, node: NodeId, note: &Note) -> Option<Remark> {
+fn comment(Event { before, after, happened }: &Event<'_, Raft>, node: NodeId, note: &Note) -> Option<Remark> {
+    let is_shorter = |event: &TraceEvent<Raft>| matches!(event, TraceEvent::Delivered { message: Message::RequestVote(it), .. } if it.last.index < after.node(node).disk.log.last_index());
     Some(match note {
         Note::BecameLeader { .. } if !after.config().shows_terms() => {
             Remark::says(node, "elect", text!("raft-board-takes-over"))
@@ -222,7 +223,10 @@ fn comment(Event { before, after, .. }: &Event<'_, Raft>, node: NodeId, note: &N
         Note::RefusedVote { later_term: Some(term), .. } => {
             Remark::refuses(node, "log", text!("raft-board-is-newer", term))
         }
-        Note::RefusedVote { later_term: None, .. } => Remark::refuses(node, "log", text!("raft-board-is-longer")),
+        Note::RefusedVote { .. } if happened.iter().any(is_shorter) => {
+            Remark::refuses(node, "log", text!("raft-board-is-longer"))
+        }
+        Note::RefusedVote { .. } => Remark::refuses(node, "log", text!("raft-board-is-refused")),
         Note::Committed { index, .. } => Remark::says(node, "commit", text!("raft-board-commits", seat = index)),
         _ => return None,
     })

@@ -29,9 +29,11 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("delivers-proposals", "primary-integrity", searches::DELIVERS_PROPOSALS, |config| {
         config.bugs.delivers_proposals = true;
     }),
-    Mutant::new("commits-alone", "durability", searches::COMMITS_TOO_EARLY, |config| config.bugs.commits_alone = true),
+    Mutant::new("commits-alone", "durability", searches::COMMITS_TOO_EARLY, |config| {
+        config.cases.minority[0] = Some(true)
+    }),
     Mutant::new("commits-at-timeout", "durability", searches::COMMITS_TOO_EARLY, |config| {
-        config.bugs.commits_at_timeout = true;
+        config.cases.minority[1] = Some(true);
     }),
     Mutant::new("acks-before-saving", "durability", searches::ACKS_BEFORE_SAVING, |config| {
         config.bugs.acks_before_saving = true;

@@ -37,7 +37,11 @@ pub fn face<S: Service>(config: &Config, server: &Server<S>, disk: &Disk<S>) -> 
         Role::Leading(leading) => {
             let (id, count) = explain::so_far(leading);
             let id = if is_draft && leading.phase == LeaderPhase::NewEpoch { "zab-leader-collects" } else { id };
-            let needed = if leading.phase == LeaderPhase::Synchronization { config.copies_needed() } else { needed };
+            let needed = if leading.phase == LeaderPhase::Synchronization {
+                config.copies_needed(leading.phase)
+            } else {
+                needed
+            };
             (Icon::Candidate, Tone::Lead, text!(id, count, needed))
         }
     };

@@ -103,7 +103,10 @@ impl Playable for Zab {
             }),
             Some(State::Server(own)) => match &own.role {
                 Role::Following(following) => world.is_cut(following.leader, node),
-                Role::Leading(leading) => leading.phase == LeaderPhase::NewEpoch,
+                Role::Leading(leading) => {
+                    let is_open = own.delivered < world.node(node).disk.history.length();
+                    leading.phase == LeaderPhase::NewEpoch || is_open && world.config().cases.majority[1] == Some(true)
+                }
                 Role::Looking(_) => false,
             },
             None => false,

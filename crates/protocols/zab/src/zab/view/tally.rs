@@ -53,7 +53,7 @@ fn progress(world: &World<Zab>, epoch: Epoch, node: NodeId, leading: &Leading) -
     };
     let counted = |id| (id == node || leading.learners.get(&id).is_some_and(given)).then_some(true);
     let counts_copies = matches!(leading.phase, LeaderPhase::Synchronization | LeaderPhase::Broadcast);
-    let needed = if counts_copies { world.config().copies_needed() } else { world.config().quorum() };
+    let needed = if counts_copies { world.config().copies_needed(leading.phase) } else { world.config().quorum() };
     Some(tally(world, node, title, needed, counted, is_answer))
 }
 

@@ -1,0 +1,24 @@
+//! A rule as a table of cases, which a learner decides one by one.
+
+use crate::{Options, Setting};
+
+/// Each case is a setting that no form shows. A handler follows the paper in every case that isn't set.
+#[derive(Clone, Copy, Debug)]
+pub struct CaseTable {
+    /// The IDs of the settings, such as `vote-older-longer`.
+    pub cases: &'static [&'static str],
+    /// The highest value of a case.
+    pub max: u32,
+}
+
+impl CaseTable {
+    /// Its cases as settings.
+    pub fn settings(&self) -> impl Iterator<Item = Setting> {
+        self.cases.iter().map(|id| Setting { id, default: 0, min: 0, max: self.max })
+    }
+
+    /// What these options decide in each case. A case's value is an index into `meanings`.
+    pub fn read<T: Copy, const N: usize>(&self, options: &Options, meanings: &[T]) -> [Option<T>; N] {
+        core::array::from_fn(|case| meanings.get(*options.get(self.cases[case])? as usize).copied())
+    }
+}
