@@ -1,17 +1,15 @@
 //! The standard tests, and PBFT's own.
 
-mod golden;
 mod pbft;
 
-use quorum_testing::audit::{Audit, verbs};
+use quorum_testing::audit::Audit;
 
 fn audits() -> Vec<Audit> {
-    vec![Audit {
-        protocol: "pbft",
-        requests: verbs::<quorum_common::machine::Command>(),
-        states: 146_704,
-        ..Audit::default()
-    }]
+    vec![Audit::of::<quorum_common::machine::Command>("pbft", 146_704)]
 }
 
 quorum_testing::standard_tests!(quorum_byzantine, audits: audits, too_deep_for_sweeps: "quorum-2f-plus-1");
+
+quorum_testing::golden_tests! {
+    pbft: quorum_byzantine::pbft::Pbft, 5, "4 traitors=0 clients=2";
+}

@@ -4,29 +4,23 @@ mod chubby;
 mod harness;
 mod multi_paxos;
 
-use quorum_testing::audit::{Audit, Planted, verbs};
+use quorum_testing::audit::{Audit, Planted};
 
 fn audits() -> Vec<Audit> {
     vec![
         Audit {
-            protocol: "multi-paxos",
             // The search outside the fault model shows it.
             rare: &[("multi-paxos-limit-disk", "new-disk")],
-            requests: verbs::<quorum_common::machine::Command>(),
             planted: &[
                 ("linearizable", Planted::Variant("skips-gaps")),
                 ("gaps-filled", Planted::Script("", "isolate n3; invoke c1 put x 1; 3000")),
             ],
-            states: 82_733,
-            ..Audit::default()
+            ..Audit::of::<quorum_common::machine::Command>("multi-paxos", 82_733)
         },
         Audit {
-            protocol: "chubby",
             // It runs the same Multi-Paxos.
             rare: &[("chubby-limit-disk", "new-disk")],
-            requests: verbs::<quorum_chubby::chubby::Request>(),
-            states: 32_863,
-            ..Audit::default()
+            ..Audit::of::<quorum_chubby::chubby::Request>("chubby", 32_863)
         },
     ]
 }

@@ -4,11 +4,10 @@ mod chord;
 mod clock_sync;
 mod ricart_agrawala;
 
-use quorum_testing::audit::{Audit, verbs};
+use quorum_testing::audit::Audit;
 
 fn audits() -> Vec<Audit> {
-    let requests = verbs::<quorum_classics::chord::Request>();
-    let chord = Audit { protocol: "chord", requests, states: 376_775, ..Audit::default() };
+    let chord = Audit::of::<quorum_classics::chord::Request>("chord", 376_775);
     vec![ricart_agrawala::audit(), clock_sync::audit(), chord]
 }
 

@@ -4,16 +4,13 @@ mod forgeries;
 mod three_phase_commit;
 mod two_phase_commit;
 
-use quorum_testing::audit::{Audit, Planted, verbs};
+use quorum_testing::audit::{Audit, Planted};
 
 fn audits() -> Vec<Audit> {
     vec![
         Audit {
-            protocol: "two-phase-commit",
-            requests: verbs::<quorum_commitment::two_phase_commit::Transfer>(),
             planted: &[("all-well-commits", Planted::Forged(forgeries::abort_instead))],
-            states: 2_450_748,
-            ..Audit::default()
+            ..Audit::of::<quorum_commitment::two_phase_commit::Transfer>("two-phase-commit", 2_450_748)
         },
         Audit {
             protocol: "three-phase-commit",

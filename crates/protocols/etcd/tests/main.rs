@@ -17,17 +17,14 @@ const FORGOTTEN_VOTE: Planted = Planted::Script(
 fn audits() -> Vec<Audit> {
     vec![
         Audit {
-            protocol: "raft-complete",
             // The search outside the fault model shows it.
             rare: &[("raft-complete-limit-disk", "new-disk")],
-            requests: [verbs::<Command>(), verbs::<Change>()].concat(),
             planted: &[
                 ("election-safety", FORGOTTEN_VOTE),
                 ("log-matching", FORGOTTEN_VOTE),
                 ("state-machine-safety", Planted::Variant("overlapping-changes")),
             ],
-            states: 199_793,
-            ..Audit::default()
+            ..Audit::of::<Command>("raft-complete", 199_793).and::<Change>()
         },
         Audit {
             protocol: "etcd",

@@ -3,23 +3,15 @@
 mod causal_broadcast;
 mod gossip;
 
-use quorum_testing::audit::{Audit, Planted, verbs};
+use quorum_testing::audit::{Audit, Planted};
 
 fn audits() -> Vec<Audit> {
     vec![
         Audit {
-            protocol: "causal-broadcast",
-            requests: verbs::<quorum_groups::causal_broadcast::Request>(),
             planted: &[("all-shown", Planted::Script("", "cut c1|c2; invoke c1 post Hi; 5000"))],
-            states: 29_863,
-            ..Audit::default()
+            ..Audit::of::<quorum_groups::causal_broadcast::Request>("causal-broadcast", 29_863)
         },
-        Audit {
-            protocol: "gossip",
-            requests: verbs::<quorum_groups::gossip::Request>(),
-            states: 19_736,
-            ..Audit::default()
-        },
+        Audit::of::<quorum_groups::gossip::Request>("gossip", 19_736),
     ]
 }
 

@@ -2,27 +2,21 @@
 
 mod redis;
 
-use quorum_testing::audit::{Audit, Planted, verbs};
+use quorum_testing::audit::{Audit, Planted};
 
 fn audits() -> Vec<Audit> {
     vec![
         Audit {
-            protocol: "redis-lock",
-            requests: verbs::<quorum_locks::redis::Request>(),
             // Only buggy variants read the key, or renew it without asking for an answer.
             unreached: &["Get", "Extend"],
-            states: 388_188,
-            ..Audit::default()
+            ..Audit::of::<quorum_locks::redis::Request>("redis-lock", 388_188)
         },
         Audit {
-            protocol: "redlock",
-            requests: verbs::<quorum_locks::redis::Request>(),
             // Its masters have no replicas, and its clients don't renew the lock.
             unreached: &["Get", "Replicate", "Extend", "Renew", "Renewed"],
             rare: &[("redlock-limit-disk", "new-disk")],
             planted: &[("exclusion", Planted::Variant("deletes-anyones"))],
-            states: 6_614_764,
-            ..Audit::default()
+            ..Audit::of::<quorum_locks::redis::Request>("redlock", 6_614_764)
         },
     ]
 }

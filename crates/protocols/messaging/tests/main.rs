@@ -2,38 +2,34 @@
 
 mod audit;
 mod checkout;
-mod golden;
 mod kafka;
 mod rabbitmq;
 mod stripe;
 mod work_queue;
 
-use quorum_testing::audit::{Audit, Planted, verbs};
+use quorum_testing::audit::{Audit, Planted};
 
 fn audits() -> Vec<Audit> {
     vec![
         Audit {
-            protocol: "kafka",
-            requests: verbs::<quorum_messaging::kafka::Request>(),
             planted: &[("recovers", Planted::Script("", "crash n3; 2000"))],
-            states: 163_962,
-            ..Audit::default()
+            ..Audit::of::<quorum_messaging::kafka::Request>("kafka", 163_962)
         },
         Audit {
-            protocol: "work-queue",
-            requests: verbs::<quorum_messaging::work_queue::Request>(),
             planted: &[("drains", Planted::Script("group=1", "invoke c1 publish poison; invoke c1 publish a; 10000"))],
-            states: 227_928,
-            ..Audit::default()
+            ..Audit::of::<quorum_messaging::work_queue::Request>("work-queue", 227_928)
         },
         Audit {
-            protocol: "checkout",
-            requests: verbs::<quorum_messaging::checkout::Request>(),
             planted: &[("finishes", Planted::Script("", "crash n3; invoke c1 buy; 10000"))],
-            states: 398_233,
-            ..Audit::default()
+            ..Audit::of::<quorum_messaging::checkout::Request>("checkout", 398_233)
         },
     ]
 }
 
 quorum_testing::standard_tests!(quorum_messaging, audits: audits, too_deep_for_sweeps: "unfenced-fetches");
+
+quorum_testing::golden_tests! {
+    checkout: quorum_messaging::checkout::Checkout, 5, "5 clients=2";
+    kafka: quorum_messaging::kafka::Kafka, 7, "4 clients=2";
+    work_queue: quorum_messaging::work_queue::WorkQueue, 5, "4 clients=1";
+}

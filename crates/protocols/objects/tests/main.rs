@@ -2,31 +2,29 @@
 
 mod abd;
 mod crdt;
-mod golden;
 
-use quorum_testing::audit::{Audit, Planted, verbs};
+use quorum_testing::audit::{Audit, Planted};
 
 fn audits() -> Vec<Audit> {
     vec![
         Audit {
-            protocol: "abd",
-            requests: verbs::<quorum_objects::abd::Request>(),
             // The search outside the fault model shows it.
             rare: &[("abd-limit-disk", "new-disk")],
-            states: 591_567,
-            ..Audit::default()
+            ..Audit::of::<quorum_objects::abd::Request>("abd", 591_567)
         },
         Audit {
-            protocol: "crdt",
-            requests: verbs::<quorum_objects::crdt::Request>(),
             planted: &[
                 ("same-updates-same-value", Planted::Variant("merges-by-union")),
                 ("converges", Planted::Variant("skips-equal-vectors")),
             ],
-            states: 9_983,
-            ..Audit::default()
+            ..Audit::of::<quorum_objects::crdt::Request>("crdt", 9_983)
         },
     ]
 }
 
 quorum_testing::standard_tests!(quorum_objects, audits: audits);
+
+quorum_testing::golden_tests! {
+    abd: quorum_objects::abd::Abd, 4, "3 clients=3";
+    crdt: quorum_objects::crdt::Crdt, 4, "0 clients=3 syncs=0";
+}

@@ -2,16 +2,13 @@
 
 mod orchestrator;
 
-use quorum_testing::audit::{Audit, verbs};
+use quorum_testing::audit::Audit;
 
 fn audits() -> Vec<Audit> {
     vec![Audit {
-        protocol: "orchestrator",
         // Its store runs the same Raft as `raft-complete`, whose search outside the fault model shows it.
         rare: &[("orchestrator-limit-disk", "new-disk")],
-        requests: verbs::<quorum_orchestrator::orchestrator::Request>(),
-        states: 311_848,
-        ..Audit::default()
+        ..Audit::of::<quorum_orchestrator::orchestrator::Request>("orchestrator", 311_848)
     }]
 }
 

@@ -4,12 +4,10 @@ mod paxos;
 
 use quorum_kernel::TraceEvent;
 use quorum_paxos::paxos::{Paxos, Propose};
-use quorum_testing::audit::{Audit, Planted, forged, verbs};
+use quorum_testing::audit::{Audit, Planted, forged};
 
 fn audits() -> Vec<Audit> {
     vec![Audit {
-        protocol: "paxos",
-        requests: verbs::<Propose>(),
         planted: &[
             ("validity", Planted::Forged(hide_requests)),
             ("promise-kept", Planted::Variant("forgets-promise")),
@@ -17,8 +15,7 @@ fn audits() -> Vec<Audit> {
         ],
         // Only the drafts send these.
         unreached: &["Ask", "Report", "Offer", "Vote"],
-        states: 972_981,
-        ..Audit::default()
+        ..Audit::of::<Propose>("paxos", 972_981)
     }]
 }
 

@@ -2,13 +2,10 @@
 
 mod hash_ring;
 
-use quorum_testing::audit::{Audit, Planted, verbs};
+use quorum_testing::audit::{Audit, Planted};
 
 fn audits() -> Vec<Audit> {
     vec![Audit {
-        protocol: "hash-ring",
-        requests: [verbs::<quorum_placing::hash_ring::Request>(), verbs::<quorum_placing::hash_ring::Change>()]
-            .concat(),
         // It gives up the guarantees on purpose. `dead_nodes.rs` tests it.
         unreached: &["force-leave"],
         never_guaranteed: &["fair-shares"],
@@ -16,8 +13,8 @@ fn audits() -> Vec<Audit> {
             ("fair-shares", Planted::Script("virtual-nodes=1", "invoke c1 join n6; 3000")),
             ("changes-end", Planted::Script("", "crash n6; invoke c1 join n6; 5000")),
         ],
-        states: 448_804,
-        ..Audit::default()
+        ..Audit::of::<quorum_placing::hash_ring::Request>("hash-ring", 448_804)
+            .and::<quorum_placing::hash_ring::Change>()
     }]
 }
 

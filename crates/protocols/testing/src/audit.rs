@@ -36,6 +36,20 @@ pub struct Audit {
     pub states: u64,
 }
 
+impl Audit {
+    /// The audit of a protocol whose requests are `R`, without exemptions or planted faults.
+    pub fn of<R: FromStr<Err = ParseLabelTextError>>(protocol: &'static str, states: u64) -> Self {
+        Self { protocol, requests: verbs::<R>(), states, ..Self::default() }
+    }
+
+    /// Adds another type of requests.
+    #[must_use]
+    pub fn and<R: FromStr<Err = ParseLabelTextError>>(mut self) -> Self {
+        self.requests.extend(verbs::<R>());
+        self
+    }
+}
+
 /// A way to break a property.
 #[derive(Clone, Copy, Debug)]
 pub enum Planted {

@@ -112,3 +112,32 @@ macro_rules! standard_tests {
         }
     };
 }
+
+/// Adds the module `golden`, whose tests run [golden scripts](scripted::golden). Each row ends with the least number of
+/// scripts, and the arguments that each `cluster` command starts with.
+///
+/// A protocol's module gets a test in the standard format: `kafka: Kafka, 7, "4 clients=2";`. Rows with their own format
+/// name a folder in `src/`, and share one test: `RaftFormat, "raft/testscripts", 20, "servers=3";`.
+#[macro_export]
+macro_rules! golden_tests {
+    ($($module:ident: $protocol:ty, $at_least:literal, $defaults:literal;)+) => {
+        mod golden {
+            $(
+                #[test]
+                fn $module() {
+                    $crate::scripted::golden::check_standard::<$protocol>(stringify!($module), $at_least, $defaults);
+                }
+            )+
+        }
+    };
+    ($($format:ty, $folder:literal, $at_least:literal, $defaults:literal;)+) => {
+        mod golden {
+            use super::*;
+
+            #[test]
+            fn scripts() {
+                $($crate::scripted::golden::check::<$format>($folder, $at_least, $defaults);)+
+            }
+        }
+    };
+}

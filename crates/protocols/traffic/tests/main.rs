@@ -2,7 +2,6 @@
 
 mod autoscaler;
 mod cache;
-mod golden;
 mod harness;
 mod load_balancer;
 mod real_server;
@@ -11,7 +10,7 @@ mod service_mesh;
 mod theory;
 mod users;
 
-use quorum_testing::audit::{Audit, Planted, verbs};
+use quorum_testing::audit::{Audit, Planted};
 use quorum_traffic::{
     search::corpus::{Document, Keywords},
     users::Control,
@@ -20,8 +19,6 @@ use quorum_traffic::{
 fn audits() -> Vec<Audit> {
     vec![
         Audit {
-            protocol: "load-balancer",
-            requests: [verbs::<quorum_traffic::load_balancer::Request>(), verbs::<Control>()].concat(),
             // Only the variant `ejects-everyone` turns jobs away.
             unreached: &["NoWorker"],
             planted: &[
@@ -34,41 +31,27 @@ fn audits() -> Vec<Audit> {
                 ),
                 ("queues-drain", Planted::Script("load=200 queue=100", "3000")),
             ],
-            states: 154_645,
-            ..Audit::default()
+            ..Audit::of::<quorum_traffic::load_balancer::Request>("load-balancer", 154_645).and::<Control>()
         },
         Audit {
-            protocol: "cache",
-            requests: [verbs::<quorum_traffic::cache::Request>(), verbs::<Control>()].concat(),
             planted: &[("converges", Planted::Variant("no-leases"))],
-            states: 186_122,
-            ..Audit::default()
+            ..Audit::of::<quorum_traffic::cache::Request>("cache", 186_122).and::<Control>()
         },
-        Audit {
-            protocol: "search",
-            requests: [
-                verbs::<quorum_traffic::search::Request>(),
-                verbs::<Control>(),
-                verbs::<Document>(),
-                verbs::<Keywords>(),
-            ]
-            .concat(),
-            states: 174_930,
-            ..Audit::default()
-        },
-        Audit {
-            protocol: "service-mesh",
-            requests: [verbs::<quorum_traffic::service_mesh::Request>(), verbs::<Control>()].concat(),
-            states: 10_668,
-            ..Audit::default()
-        },
-        Audit {
-            protocol: "autoscaler",
-            requests: [verbs::<quorum_traffic::autoscaler::Request>(), verbs::<Control>()].concat(),
-            states: 536_272,
-            ..Audit::default()
-        },
+        Audit::of::<quorum_traffic::search::Request>("search", 174_930)
+            .and::<Control>()
+            .and::<Document>()
+            .and::<Keywords>(),
+        Audit::of::<quorum_traffic::service_mesh::Request>("service-mesh", 10_668).and::<Control>(),
+        Audit::of::<quorum_traffic::autoscaler::Request>("autoscaler", 536_272).and::<Control>(),
     ]
 }
 
 quorum_testing::standard_tests!(quorum_traffic, audits: audits, too_deep_for_sweeps: "forgets-window");
+
+quorum_testing::golden_tests! {
+    cache: quorum_traffic::cache::Cache, 3, "2 clients=2 load=0 work=0";
+    load_balancer: quorum_traffic::load_balancer::LoadBalancer, 3, "3 clients=1 load=0 lengths=0 retries=0";
+    search: quorum_traffic::search::Search, 4, "4 clients=1 load=0 work=0 slow-percent=0";
+    service_mesh: quorum_traffic::service_mesh::ServiceMesh, 2, "3 clients=1 load=0 attempts=2 retries=0";
+    autoscaler: quorum_traffic::autoscaler::Autoscaler, 2, "3 clients=1 load=0 work=500 window=1";
+}

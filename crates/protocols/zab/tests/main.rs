@@ -4,25 +4,20 @@ mod forgeries;
 mod zab;
 mod zookeeper;
 
-use quorum_testing::audit::{Audit, Planted, verbs};
+use quorum_testing::audit::{Audit, Planted};
 
 fn audits() -> Vec<Audit> {
     vec![
         Audit {
-            protocol: "zab",
-            requests: verbs::<quorum_common::machine::Command>(),
             // The search outside the fault model shows it.
             rare: &[("zab-limit-disk", "new-disk")],
             planted: &[
                 ("integrity", Planted::Forged(forgeries::hide_broadcasts)),
                 ("agreement", Planted::Variant("ignores-epoch")),
             ],
-            states: 109_302,
-            ..Audit::default()
+            ..Audit::of::<quorum_common::machine::Command>("zab", 109_302)
         },
         Audit {
-            protocol: "zookeeper",
-            requests: [verbs::<quorum_zab::zookeeper::Request>(), verbs::<quorum_zab::zookeeper::Op>()].concat(),
             // Two are for Zab's own clients. The third is rare: see `only_fencing_stops_a_holder_whose_session_has_expired`.
             unreached: &["Request", "Reply", "Fenced"],
             // The search outside the fault model shows it.
@@ -31,8 +26,7 @@ fn audits() -> Vec<Audit> {
                 ("events-first", Planted::Forged(forgeries::hide_events)),
                 ("write-order", Planted::Forged(forgeries::move_last_write_to_start)),
             ],
-            states: 207_922,
-            ..Audit::default()
+            ..Audit::of::<quorum_zab::zookeeper::Request>("zookeeper", 207_922).and::<quorum_zab::zookeeper::Op>()
         },
     ]
 }

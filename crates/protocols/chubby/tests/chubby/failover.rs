@@ -6,7 +6,6 @@ use quorum_kernel::{LabProtocol, NodeId, Trace, TraceEvent};
 use quorum_sim::{Run, Scenario, ScriptedAction};
 
 use super::{Harness, cell};
-use crate::harness::is;
 
 const SERVING: &str = r#"{"master": {"node": "n2", "epoch": 2, "serving": true}}"#;
 const C1: SessionId = SessionId { client: NodeId::client(1), number: 1 };
@@ -70,9 +69,7 @@ fn elected() -> Harness {
 
 /// The same, but n2's epoch has begun.
 fn failing_over() -> Harness {
-    let mut cell = elected();
-    cell.run("settle");
-    cell
+    elected().after("settle")
 }
 
 #[test]
@@ -111,9 +108,9 @@ fn step_4_it_answers_keep_alives_but_no_calls() {
 #[test]
 fn step_5_clients_flush_their_caches_and_keep_their_locks() {
     let mut cell = failing_over();
-    assert!(is(&cell, r#"{"caches": {"file": "x"}}"#));
+    assert!(cell.holds(r#"{"caches": {"file": "x"}}"#));
     cell.run("fire c1 keep-alive; settle");
-    assert!(!is(&cell, r#"{"caches": {"file": "x"}}"#) && is(&cell, r#"{"holds": {"client": "c1"}}"#));
+    assert!(!cell.holds(r#"{"caches": {"file": "x"}}"#) && cell.holds(r#"{"holds": {"client": "c1"}}"#));
 }
 
 #[test]
@@ -121,9 +118,9 @@ fn step_6_it_waits_until_each_session_acknowledges_or_expires() {
     for last in ["fire c1 keep-alive", "fire c1 lease; fire n2 session c1.1"] {
         let mut cell = failing_over();
         cell.run("fire c2 keep-alive; settle");
-        assert!(!is(&cell, SERVING) && is(&cell, r#"{"waits-for": {"client": "c1"}}"#));
+        assert!(!cell.holds(SERVING) && cell.holds(r#"{"waits-for": {"client": "c1"}}"#));
         cell.run(&format!("{last}; settle"));
-        assert!(is(&cell, SERVING), "{last}");
+        assert!(cell.holds(SERVING), "{last}");
     }
 }
 

@@ -4,14 +4,12 @@ use quorum_chubby::multi_paxos::MultiPaxos;
 use quorum_kernel::{Inspect, NodeId};
 use quorum_testing::scripted::golden;
 
-use crate::harness::{self, Plain, is};
+use crate::harness::{self, Plain};
 
 type Harness = harness::Harness<MultiPaxos>;
 
 fn led_by_n1(args: &str) -> Harness {
-    let mut cluster = Harness::with(args);
-    cluster.run("fire n1 election; settle");
-    cluster
+    Harness::with(args).after("fire n1 election; settle")
 }
 
 /// What a server knows to be chosen in some slots. A gap is `?`.
@@ -46,14 +44,14 @@ fn a_new_leader_recovers_as_in_the_papers_example() {
     assert_eq!(phase_1.matches("sends n2>n3 Prepare").count(), 1, "one Prepare covers all slots");
     assert_eq!(cluster.in_flight("n2>n3", "Accept").len(), 4, "slots 138 and 139 need no phase 2");
     cluster.run("deliver n2>n3 Accept; deliver n3>n2 Accepted");
-    assert!(is(&cluster, r#"{"executed": {"node": "n2", "slots": 135}}"#));
-    assert!(!is(&cluster, r#"{"executed": {"node": "n2", "slots": 136}}"#));
-    assert!(!is(&cluster, r#"{"leader": {}}"#));
+    assert!(cluster.holds(r#"{"executed": {"node": "n2", "slots": 135}}"#));
+    assert!(!cluster.holds(r#"{"executed": {"node": "n2", "slots": 136}}"#));
+    assert!(!cluster.holds(r#"{"leader": {}}"#));
 
     cluster.run("settle; invoke c7 put x 141; settle; fire c7 retry; settle");
     let expected = ["put x 135", "no-op", "no-op", "put x 138", "put x 139", "put x 140", "put x 141"];
     assert_eq!(chosen(&cluster, 2, 135..=141), expected);
-    assert!(is(&cluster, r#"{"value": {"node": "n3", "key": "x", "value": "141"}}"#));
+    assert!(cluster.holds(r#"{"value": {"node": "n3", "key": "x", "value": "141"}}"#));
     assert_eq!(cluster.violated, None);
 }
 
@@ -72,7 +70,7 @@ fn a_leader_gets_at_most_its_window_ahead() {
 fn a_server_that_knows_nothing_can_lead() {
     let mut cluster = led_by_n1("");
     cluster.run("isolate n3; invoke c1 put x 1; settle; crash n1; rejoin n3; fire n3 election; settle");
-    assert!(is(&cluster, r#"{"leader": {"node": "n3"}}"#));
+    assert!(cluster.holds(r#"{"leader": {"node": "n3"}}"#));
     assert_eq!(chosen(&cluster, 3, 1..=1), ["put x 1"]);
 }
 
@@ -80,21 +78,21 @@ fn a_server_that_knows_nothing_can_lead() {
 fn a_restarted_server_executes_its_chosen_slots_and_catches_up() {
     let mut cluster = led_by_n1("");
     cluster.run("invoke c1 put x 1; settle; crash n3; invoke c1 put x 2; settle; restart n3");
-    assert!(is(&cluster, r#"{"value": {"node": "n3", "key": "x", "value": "1"}}"#));
+    assert!(cluster.holds(r#"{"value": {"node": "n3", "key": "x", "value": "1"}}"#));
     cluster.run("fire n1 heartbeat; settle");
-    assert!(is(&cluster, r#"{"value": {"node": "n3", "key": "x", "value": "2"}}"#));
+    assert!(cluster.holds(r#"{"value": {"node": "n3", "key": "x", "value": "2"}}"#));
 }
 
 #[test]
 fn conditions_and_the_stage_show_a_gap() {
     let mut cluster = led_by_n1("");
-    assert!(!is(&cluster, r#"{"gap": {}}"#));
+    assert!(!cluster.holds(r#"{"gap": {}}"#));
     cluster.run("invoke c1 put x 1; deliver c1>n1 Request; drop-all; invoke c2 put x 2; settle");
-    assert!(is(&cluster, r#"{"gap": {"node": "n2"}}"#));
-    assert!(is(&cluster, r#"{"accepted": {"node": "n1", "slot": 1}}"#));
-    assert!(!is(&cluster, r#"{"accepted": {"node": "n2", "slot": 1}}"#));
-    assert!(is(&cluster, r#"{"chosen": {"slot": 2, "entry": "put x 2"}}"#));
-    assert!(!is(&cluster, r#"{"chosen": {"slot": 2, "entry": "no-op"}}"#));
+    assert!(cluster.holds(r#"{"gap": {"node": "n2"}}"#));
+    assert!(cluster.holds(r#"{"accepted": {"node": "n1", "slot": 1}}"#));
+    assert!(!cluster.holds(r#"{"accepted": {"node": "n2", "slot": 1}}"#));
+    assert!(cluster.holds(r#"{"chosen": {"slot": 2, "entry": "put x 2"}}"#));
+    assert!(!cluster.holds(r#"{"chosen": {"slot": 2, "entry": "no-op"}}"#));
     let boxes = MultiPaxos::slots(None, cluster.world().node(NodeId::server(2)).disk);
     let boxes: Vec<_> = boxes.iter().map(|slot| (slot.text.as_str(), slot.settled)).collect();
     assert_eq!(boxes, [("", false), ("2", true)]);

@@ -16,10 +16,7 @@ const BOTH_READY: &str = "invoke c1 transfer A B 30
 
 /// The transfer is committed, but only n1 knows that.
 fn committed_at_coordinator() -> Harness {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(BOTH_READY);
-    cluster.run("deliver n2>n1 Yes#1\ndeliver n3>n1 Yes#1");
-    cluster
+    Harness::of(3, 1).after(BOTH_READY).after("deliver n2>n1 Yes#1\ndeliver n3>n1 Yes#1")
 }
 
 /// The index of the first transcript line that starts with `line`.

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use quorum_commitment::two_phase_commit::{
-    COORDINATOR, Coordinator, Decision, Disk, Note, Outcome, Participant, Record, State, TwoPhaseCommit, TxId, Vote,
+    COORDINATOR, Coordinator, Decision, Note, Outcome, Participant, Record, State, TwoPhaseCommit, TxId, Vote,
 };
 use quorum_kernel::{NodeId, World};
 use quorum_testing::scripted::{self, Format};
@@ -88,7 +88,6 @@ fn list<'a>(transactions: impl Iterator<Item = &'a TxId>) -> String {
 
 /// Looks up the cluster's state for assertions.
 pub trait Queries {
-    fn disk(&self, number: u8) -> &Disk;
     /// The participants' balances, starting with n2's.
     fn balances(&self) -> Vec<i64>;
     fn coordinator(&self) -> &Coordinator;
@@ -101,10 +100,6 @@ pub trait Queries {
 }
 
 impl Queries for Harness {
-    fn disk(&self, number: u8) -> &Disk {
-        self.world().node(NodeId::server(number)).disk
-    }
-
     fn balances(&self) -> Vec<i64> {
         self.world().servers().skip(1).map(|node| node.disk.balance()).collect()
     }

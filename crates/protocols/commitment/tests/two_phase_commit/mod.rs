@@ -5,9 +5,12 @@
 mod bank;
 mod claims;
 mod crashes;
-mod golden;
 mod harness;
 mod predicates;
 mod searches;
 mod variants;
 mod walks;
+
+quorum_testing::golden_tests! {
+    harness::TwoPhaseCommitFormat, "two_phase_commit/testscripts", 15, "servers=3 clients=1";
+}

@@ -5,21 +5,8 @@ use quorum_kernel::{Condition, Inspect, Text, inspect::VoteState};
 
 use crate::two_phase_commit::harness::Harness;
 
-fn predicate(json: &str) -> Condition<TwoPhaseCommit> {
-    serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
-}
-
-fn holds(cluster: &Harness, json: &str) -> bool {
-    predicate(json).holds(cluster.world(), cluster.monitor())
-}
-
-/// Checks that the predicate is false after the script `before`, and true after the script `run`.
 fn becomes_true(before: &str, json: &str, run: &str) {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(before);
-    assert!(!holds(&cluster, json), "{json} before");
-    cluster.run(run);
-    assert!(holds(&cluster, json), "{json} after\n{}", cluster.logs());
+    Harness::of(3, 1).becomes_true(before, json, run);
 }
 
 const REQUESTED: &str = "invoke c1 transfer A B 30\ndeliver c1>n1 Request#1";
@@ -79,7 +66,7 @@ fn predicates_are_false_for_nodes_they_do_not_apply_to() {
         r#"{"isolated": {"node": "c1"}}"#,
         r#"{"record": {"node": "n9", "kind": "end"}}"#,
     ] {
-        assert!(!holds(&cluster, json), "{json}");
+        assert!(!cluster.holds(json), "{json}");
     }
 }
 
@@ -99,11 +86,13 @@ fn a_misspelled_predicate_is_rejected() {
 #[test]
 fn progress_shows_the_balance() {
     let cluster = Harness::of(3, 1);
-    let progress = |json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let text = Text::new("tpc-balance-so-far").with("account", "B").with("held", 100_i64).with("wanted", 130_i64);
-    assert_eq!(progress(r#"{"balance": {"node": "n3", "is": 130}}"#), Some(text.clone()));
-    assert_eq!(progress(r#"{"all": [{"not": {"blocked": {}}}, {"balance": {"node": "n3", "is": 130}}]}"#), Some(text));
-    assert_eq!(progress(r#"{"balance": {"node": "n1", "is": 130}}"#), None);
+    assert_eq!(cluster.progress(r#"{"balance": {"node": "n3", "is": 130}}"#), Some(text.clone()));
+    assert_eq!(
+        cluster.progress(r#"{"all": [{"not": {"blocked": {}}}, {"balance": {"node": "n3", "is": 130}}]}"#),
+        Some(text)
+    );
+    assert_eq!(cluster.progress(r#"{"balance": {"node": "n1", "is": 130}}"#), None);
 }
 
 #[test]

@@ -1,9 +1,12 @@
 //! Searches of a small bank under two-phase commit.
 
-use quorum_checker::{Limits, Outcome, Space};
+use quorum_checker::Space;
 use quorum_commitment::two_phase_commit::TwoPhaseCommit;
-use quorum_kernel::{Budget, Choice, Fault, LabProtocol, NodeId, Options, Property, Spec, Timing, Trace, World};
-use quorum_testing::search::search;
+use quorum_kernel::{Budget, Fault, Timing};
+use quorum_testing::{
+    scripted::choice_of,
+    search::{asking, complete, property, started},
+};
 
 const FIRE: Budget = Budget::NONE.with(Fault::Fire, 1);
 const CRASH: Budget = Budget::NONE.with(Fault::Crash, 1);
@@ -11,17 +14,9 @@ const FIRE_AND_CRASH: Budget = FIRE.with(Fault::Crash, 1);
 
 /// The space of a bank with two accounts and one client for each request. It doesn't check any properties yet.
 fn space(budget: Budget, options: &[(&str, u32)], requests: &[&str]) -> Space<TwoPhaseCommit> {
-    let options: Options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
     let clients = u8::try_from(requests.len()).expect("the number of requests fits in a u8");
-    let choice = Choice { servers: 3, clients, mutant: None, options, program: None };
-    let mut world = World::new(TwoPhaseCommit::configure(&choice).expect("a cluster"), Timing::Asynchronous);
-    world.start(&mut Trace::default());
-    let parse = |(request, number): (&&str, u8)| (NodeId::client(number), request.parse().expect("a transfer"));
-    Space::new(world, budget).asking(requests.iter().zip(1..).map(parse).collect())
-}
-
-fn property(id: &str) -> &'static Property<TwoPhaseCommit> {
-    TwoPhaseCommit::properties().iter().find(|property| property.id == id).expect("a property")
+    let world = started(&choice_of(3, clients, None, options), Timing::Asynchronous);
+    asking(world, budget, (1..).zip(requests).map(|(client, request)| format!("c{client} {request}")))
 }
 
 #[test]
@@ -34,8 +29,7 @@ fn correct_two_phase_commit_has_no_violation_and_a_known_number_of_states() {
         (CRASH, &["audit", "transfer B A 30"], 264_545, 29),
     ] {
         let space = space(budget, &[], requests).checking_all();
-        let (search, outcome) = search(space, Limits::default(), 2);
-        assert!(matches!(outcome, Outcome::Complete), "{requests:?}: {outcome:?}");
+        let search = complete(space);
         assert_eq!((search.states(), search.depth()), (states, depth), "{requests:?}, {budget:?}");
     }
 }
@@ -45,8 +39,7 @@ fn correct_two_phase_commit_has_no_violation_and_a_known_number_of_states() {
 fn duplicates_do_no_harm_if_a_no_is_forced() {
     let budget = CRASH.with(Fault::Duplicate, 1);
     let space = space(budget, &[("forces-no", 1)], &["transfer A B 130"]).checking_all();
-    let (_, outcome) = search(space, Limits::default(), 2);
-    assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+    complete(space);
 }
 
 /// This is property AC5 of atomic commitment: after a crash at any point, every node decides once all faults are
@@ -55,8 +48,7 @@ fn duplicates_do_no_harm_if_a_no_is_forced() {
 fn once_faults_are_healed_every_node_decides() {
     for cooperative in [1, 0] {
         let space = space(CRASH, &[("cooperative", cooperative)], &["transfer A B 30"]);
-        let (_, outcome) = search(space.checking(property("all-decide")), Limits::default(), 2);
-        assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+        complete(space.checking(property("all-decide")));
     }
 }
 
@@ -66,7 +58,6 @@ fn once_faults_are_healed_every_node_decides() {
 fn some_run_blocks_and_some_transfer_commits() {
     let space = space(FIRE, &[], &["transfer A B 30"]);
     let space = space.checking(property("transfer-commits")).checking(property("somebody-blocks"));
-    let (search, outcome) = search(space, Limits::default(), 2);
-    assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+    let search = complete(space);
     assert!(search.sometimes().all(|(_, met)| met));
 }

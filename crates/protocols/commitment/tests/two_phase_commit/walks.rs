@@ -1,7 +1,7 @@
 //! Random walks, and then progress once all faults are healed.
 
 use quorum_commitment::two_phase_commit::{COORDINATOR, State, TwoPhaseCommit};
-use quorum_kernel::{Action, Choice, LabProtocol};
+use quorum_kernel::Action;
 use quorum_testing::{
     random::Random,
     walks::{Walks, weight},
@@ -37,9 +37,7 @@ fn request(random: &mut Random, accounts: usize, audits: bool) -> String {
 fn check_walks(seeds: core::ops::Range<u64>, servers: u8, steps: u32, forces_no: bool) -> usize {
     let mut committed = 0;
     for seed in seeds {
-        let options = [("forces-no".to_owned(), u32::from(forces_no))].into();
-        let choice = Choice { servers, clients: 2, options, ..TwoPhaseCommit::default_choice() };
-        let mut cluster = Harness::chosen(&choice);
+        let mut cluster = Harness::with(&format!("servers={servers} clients=2 forces-no={}", u32::from(forces_no)));
         WALKS.check(&mut cluster, seed, steps);
         recover_and_finish(&mut cluster, seed);
         committed += cluster.replies.iter().filter(|reply| *reply == "committed").count();

@@ -2,12 +2,11 @@
 
 use quorum_etcd::etcd::{
     Etcd,
-    message::Note,
     request::Reply,
     state::{Client, State, Write},
     store::Store,
 };
-use quorum_kernel::{Inspect, NodeId, World};
+use quorum_kernel::{NodeId, World};
 use quorum_testing::scripted::{self, Format};
 
 pub type Harness = scripted::Harness<EtcdFormat>;
@@ -21,10 +20,6 @@ impl Format for EtcdFormat {
     fn written(write: &Write) -> String {
         let text = if let Write::Log(write) = write { format!("{write:?}") } else { format!("{write:?}") };
         text.chars().take_while(char::is_ascii_alphabetic).collect()
-    }
-
-    fn noted(node: NodeId, note: &Note) -> String {
-        format!("{node} notes {}", Etcd::describe_note(note))
     }
 
     fn replied(reply: &Reply) -> String {
@@ -44,9 +39,7 @@ impl Format for EtcdFormat {
 
 /// A cluster in which n1 leads. Its arguments are like `servers=2 mutant=watch-rewinds`.
 pub fn elected(args: &str) -> Harness {
-    let mut cluster = Harness::with(args);
-    cluster.run("fire n1 election; settle");
-    cluster
+    Harness::with(args).after("fire n1 election; settle")
 }
 
 /// Sends a request, delivers all messages, and returns the last reply.

@@ -1,13 +1,9 @@
 //! Each condition for lessons becomes true when it should, and the facts follow the run.
 
-use quorum_etcd::etcd::{Etcd, view::predicate::Predicate};
-use quorum_kernel::{Inspect, ProtocolCondition};
+use quorum_etcd::etcd::Etcd;
+use quorum_kernel::Inspect;
 
 use crate::etcd::harness::{Harness, elected};
-
-fn holds(cluster: &Harness, json: &str) -> bool {
-    serde_json::from_str::<Predicate>(json).unwrap().holds(cluster.world(), cluster.monitor())
-}
 
 #[test]
 fn each_condition_is_false_before_its_step_and_true_after_it() {
@@ -32,11 +28,11 @@ fn each_condition_is_false_before_its_step_and_true_after_it() {
     ];
     let mut cluster = Harness::with("");
     for (action, conditions) in steps {
-        conditions.iter().for_each(|json| assert!(!holds(&cluster, json), "{json} before {action}"));
+        conditions.iter().for_each(|json| assert!(!cluster.holds(json), "{json} before {action}"));
         cluster.run(&format!("{action}; settle"));
-        conditions.iter().for_each(|json| assert!(holds(&cluster, json), "{json} after {action}"));
+        conditions.iter().for_each(|json| assert!(cluster.holds(json), "{json} after {action}"));
     }
-    assert!(!holds(&cluster, r#"{"holds": {"client": "c9"}}"#) && !holds(&cluster, r#"{"leader": {"node": "n4"}}"#));
+    assert!(!cluster.holds(r#"{"holds": {"client": "c9"}}"#) && !cluster.holds(r#"{"leader": {"node": "n4"}}"#));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! A cluster that runs scripts, and how its transcripts look.
 
 use quorum_etcd::raft_complete::{Answer, Note, RaftComplete, Write, describe};
-use quorum_kernel::{Condition, NodeId, World};
+use quorum_kernel::{NodeId, World};
 use quorum_raft::{complete, raft::generic};
 use quorum_testing::scripted::{self, Format};
 
@@ -47,13 +47,5 @@ impl Format for RaftFormat {
 
 /// A cluster with two clients, in which n1 leads term 1 and every follower knows that its no-op is committed.
 pub fn led(args: &str) -> Harness {
-    let mut cluster = Harness::with(&format!("clients=2 {args}"));
-    cluster.run("fire n1 election; settle; fire n1 heartbeat; settle");
-    cluster
-}
-
-/// Whether a lesson's condition is true.
-pub fn is(cluster: &Harness, condition: &str) -> bool {
-    let condition: Condition<RaftComplete> = serde_json::from_str(condition).expect("the condition is valid");
-    condition.holds(cluster.world(), cluster.monitor())
+    Harness::with(&format!("clients=2 {args}")).after("fire n1 election; settle; fire n1 heartbeat; settle")
 }

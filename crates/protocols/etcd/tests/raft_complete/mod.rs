@@ -2,8 +2,11 @@
 //! while faults last (`liveness`), and etcd's test cases for quorums (`real_quorums`). `harness` sets up their clusters.
 
 mod claims;
-mod golden;
 mod harness;
 mod late_requests;
 mod liveness;
 mod real_quorums;
+
+quorum_testing::golden_tests! {
+    harness::RaftFormat, "raft_complete/testscripts", 6, "servers=3";
+}

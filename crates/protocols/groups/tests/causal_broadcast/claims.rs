@@ -2,15 +2,15 @@
 
 use serde_json::json;
 
-use crate::causal_broadcast::harness::{ANSWER_FIRST, assert_chat, false_properties, holds, run};
+use crate::causal_broadcast::harness::{ANSWER_FIRST, assert_chat, run};
 
 #[test]
 fn every_order_keeps_an_authors_posts_in_order() {
     for order in ["fifo", "causal", "total"] {
         let mut cluster = run(order, "invoke c1 post A; invoke c1 post B; deliver c1>c2 Post#2");
         assert_chat(&cluster, "c2", &[]);
-        assert!(holds(&cluster, json!({"holds-back": {"node": "c2", "post": "B"}})));
-        assert!(!holds(&cluster, json!({"holds-back": {"node": "c2", "post": "A"}})));
+        assert!(cluster.holds(json!({"holds-back": {"node": "c2", "post": "B"}})));
+        assert!(!cluster.holds(json!({"holds-back": {"node": "c2", "post": "A"}})));
         cluster.run("settle");
         assert_chat(&cluster, "c2", &["A", "B"]);
     }
@@ -20,10 +20,10 @@ fn every_order_keeps_an_authors_posts_in_order() {
 fn only_causal_order_holds_back_an_early_answer() {
     let fifo = run("fifo", &format!("{ANSWER_FIRST}; settle"));
     assert_chat(&fifo, "c3", &["A", "Q"]);
-    assert_eq!((false_properties(&fifo), fifo.violated), (vec!["causal-order", "total-order"], None));
+    assert_eq!((fifo.false_properties(), fifo.violated), (vec!["causal-order", "total-order"], None));
     let causal = run("causal", &format!("{ANSWER_FIRST}; settle"));
     assert_chat(&causal, "c3", &["Q", "A"]);
-    assert!(false_properties(&causal).is_empty());
+    assert!(causal.false_properties().is_empty());
 }
 
 /// BSS §5.1: the vector clock doesn't count a post that's held back.
@@ -31,26 +31,26 @@ fn only_causal_order_holds_back_an_early_answer() {
 fn a_post_that_is_held_back_is_not_a_cause() {
     let cluster = run("causal", &format!("{ANSWER_FIRST}; invoke c3 post Hi"));
     assert_chat(&cluster, "c3", &["Hi"]);
-    assert!(holds(&cluster, json!({"posted": {"post": "Hi", "vector": [0, 0, 1]}})));
-    assert!(holds(&cluster, json!({"concurrent": {"first": "A", "second": "Hi"}})));
+    assert!(cluster.holds(json!({"posted": {"post": "Hi", "vector": [0, 0, 1]}})));
+    assert!(cluster.holds(json!({"concurrent": {"first": "A", "second": "Hi"}})));
 }
 
 #[test]
 fn happened_before_is_transitive() {
     let cluster = run("fifo", &format!("{ANSWER_FIRST}; invoke c3 post Hi"));
     assert_chat(&cluster, "c3", &["A", "Hi"]);
-    assert!(holds(&cluster, json!({"happened-before": {"first": "Q", "second": "Hi"}})));
-    assert!(!holds(&cluster, json!({"happened-before": {"first": "Hi", "second": "Q"}})));
-    assert!(!holds(&cluster, json!({"concurrent": {"first": "Q", "second": "Hi"}})));
+    assert!(cluster.holds(json!({"happened-before": {"first": "Q", "second": "Hi"}})));
+    assert!(!cluster.holds(json!({"happened-before": {"first": "Hi", "second": "Q"}})));
+    assert!(!cluster.holds(json!({"concurrent": {"first": "Q", "second": "Hi"}})));
 }
 
 /// Lamport, "Logical Clocks": the converse of the clock condition doesn't hold.
 #[test]
 fn a_smaller_lamport_timestamp_does_not_prove_happened_before() {
     let cluster = run("fifo", "invoke c1 post Q; deliver c1>c2 Post#1; invoke c2 post A; invoke c3 post Hi");
-    assert!(holds(&cluster, json!({"posted": {"post": "Hi", "lamport": 1}})));
-    assert!(holds(&cluster, json!({"posted": {"post": "A", "lamport": 3}})));
-    assert!(holds(&cluster, json!({"concurrent": {"first": "Hi", "second": "A"}})));
+    assert!(cluster.holds(json!({"posted": {"post": "Hi", "lamport": 1}})));
+    assert!(cluster.holds(json!({"posted": {"post": "A", "lamport": 3}})));
+    assert!(cluster.holds(json!({"concurrent": {"first": "Hi", "second": "A"}})));
 }
 
 /// Lamport, "Ordering the Events Totally": the order of the nodes breaks ties.
@@ -58,7 +58,7 @@ fn a_smaller_lamport_timestamp_does_not_prove_happened_before() {
 fn only_total_order_sorts_concurrent_posts() {
     let script = "invoke c2 post B; invoke c1 post A; settle";
     let causal = run("causal", script);
-    assert_eq!((false_properties(&causal), causal.violated), (vec!["total-order"], None));
+    assert_eq!((causal.false_properties(), causal.violated), (vec!["total-order"], None));
     let total = run("total", script);
     ["c1", "c2", "c3"].iter().for_each(|node| assert_chat(&total, node, &["A", "B"]));
 }
@@ -71,11 +71,11 @@ fn only_total_order_waits_for_a_crashed_node() {
     let mut total = run("total", script);
     assert_chat(&total, "c1", &[]);
     assert_chat(&total, "c2", &[]);
-    assert!(!holds(&total, json!({"answered": {"client": "c1"}})));
-    assert_eq!(false_properties(&total), ["all-shown"]);
+    assert!(!total.holds(json!({"answered": {"client": "c1"}})));
+    assert_eq!(total.false_properties(), ["all-shown"]);
     total.run("restart c3\nfire c1 retry\nsettle\nfire c3 retry\nsettle");
-    assert!(false_properties(&total).is_empty(), "{}", total.logs());
-    assert!(holds(&total, json!({"answered": {"client": "c1"}})));
+    assert!(total.false_properties().is_empty(), "{}", total.logs());
+    assert!(total.holds(json!({"answered": {"client": "c1"}})));
 }
 
 #[test]

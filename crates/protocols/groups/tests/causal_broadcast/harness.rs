@@ -1,9 +1,9 @@
 //! Clusters for the tests, how transcripts show them, and helpers for assertions.
 
 use quorum_groups::causal_broadcast::{CausalBroadcast, Note, Write};
-use quorum_kernel::{Choice, Condition, Inspect, LabProtocol, NodeId, Options, World};
+use quorum_kernel::{Choice, Inspect, LabProtocol, NodeId, Options, World};
 use quorum_testing::scripted::{self, Format, transcript::plain};
-use serde_json::{Value, json};
+use serde_json::json;
 
 pub type Harness = scripted::Harness<CausalBroadcastFormat>;
 
@@ -49,25 +49,12 @@ pub fn new_cluster(name: &str) -> Harness {
 
 /// Runs a script in a new cluster.
 pub fn run(name: &str, script: &str) -> Harness {
-    let mut cluster = new_cluster(name);
-    cluster.run(script);
-    cluster
-}
-
-pub fn holds(cluster: &Harness, condition: Value) -> bool {
-    let condition: Condition<CausalBroadcast> = serde_json::from_value(condition).expect("a valid condition");
-    condition.holds(cluster.world(), cluster.monitor())
+    new_cluster(name).after(script)
 }
 
 #[track_caller]
 pub fn assert_chat(cluster: &Harness, node: &str, posts: &[&str]) {
-    assert!(holds(cluster, json!({"chat": {"node": node, "posts": posts}})), "{}", cluster.logs());
-}
-
-/// The properties that are false now, whether or not the cluster guarantees them.
-pub fn false_properties(cluster: &Harness) -> Vec<&'static str> {
-    let verdicts = cluster.monitor().verdicts(cluster.world()).into_iter();
-    verdicts.filter(|(_, verdict)| !verdict.holds).map(|(property, _)| property.id).collect()
+    assert!(cluster.holds(json!({"chat": {"node": node, "posts": posts}})), "{}", cluster.logs());
 }
 
 /// c2 answers c1's question, and the answer reaches c3 first.

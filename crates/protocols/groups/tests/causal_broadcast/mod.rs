@@ -3,6 +3,9 @@
 
 mod claims;
 mod display;
-mod golden;
 mod harness;
 mod walks;
+
+quorum_testing::golden_tests! {
+    harness::CausalBroadcastFormat, "causal_broadcast/testscripts", 5, "";
+}

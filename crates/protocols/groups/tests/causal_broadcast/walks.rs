@@ -6,7 +6,7 @@ use quorum_kernel::NodeId;
 use quorum_testing::random::Random;
 use serde_json::json;
 
-use crate::causal_broadcast::harness::{Harness, holds, new_cluster};
+use crate::causal_broadcast::harness::{Harness, new_cluster};
 
 /// The texts of the posts that happened before each post.
 type Pasts = BTreeMap<String, BTreeSet<String>>;
@@ -43,7 +43,7 @@ fn vector_timestamps_and_the_properties_agree_with_the_definition() {
         for (a, b) in chat.iter().flat_map(|a| chat.iter().map(move |b| (a, b))) {
             let expected = pasts[&*b.text].contains(&*a.text);
             assert_eq!(a.vector.compare(&b.vector).is_some_and(|order| order.is_lt()), expected, "{a:?} {b:?}");
-            assert_eq!(holds(&cluster, json!({"happened-before": {"first": a.text, "second": b.text}})), expected);
+            assert_eq!(cluster.holds(json!({"happened-before": {"first": a.text, "second": b.text}})), expected);
         }
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use quorum_groups::gossip::{Belief, Health, Message};
 use quorum_kernel::NodeId;
 
-use crate::gossip::harness::{Harness, PERIOD_US, Timed, after, holds};
+use crate::gossip::harness::{Harness, PERIOD_US, Timed, after};
 
 /// Starts n1's next period, and returns its ping with the target.
 fn next_ping(cluster: &mut Harness) -> (NodeId, Message) {
@@ -45,7 +45,7 @@ fn an_ack_from_an_earlier_period_does_not_count() {
 #[test]
 fn news_is_piggybacked_a_limited_number_of_times() {
     let mut cluster = after("5", "crash n2; restart n2");
-    while !holds(&cluster, r#"{"lists": {"node": "n1", "member": "n2", "health": "alive", "incarnation": 2}}"#) {
+    while !cluster.holds(r#"{"lists": {"node": "n1", "member": "n2", "health": "alive", "incarnation": 2}}"#) {
         cluster.run("fire n2 period\nsettle");
     }
     let n2 = NodeId::server(2);

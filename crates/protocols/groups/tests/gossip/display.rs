@@ -3,7 +3,7 @@
 use quorum_groups::gossip::Gossip;
 use quorum_kernel::{Inspect, LabProtocol, NodeId, Trace, TraceEvent};
 
-use crate::gossip::harness::{PERIOD_US, Timed, after, holds};
+use crate::gossip::harness::{PERIOD_US, Timed, after};
 
 const SUSPECTED: &str = "fire n1 period; drop-all; fire n1 period; drop-all";
 
@@ -27,16 +27,16 @@ fn conditions_follow_a_false_alarm_and_its_correction() {
         ("fire n1 period; settle", [false, true, true, true]),
     ] {
         cluster.run(script);
-        assert_eq!(conditions.map(|json| holds(&cluster, json)), expected, "{script}");
+        assert_eq!(conditions.map(|json| cluster.holds(json)), expected, "{script}");
     }
-    assert!(!holds(&cluster, r#"{"lists": {"node": "n9", "member": "c1", "health": "alive"}}"#));
+    assert!(!cluster.holds(r#"{"lists": {"node": "n9", "member": "c1", "health": "alive"}}"#));
 }
 
 #[test]
 fn only_acks_from_helpers_are_indirect() {
     let indirect = r#"{"indirect-acks-at-least": 1}"#;
-    assert!(!holds(&after("3", "fire n1 period; settle"), indirect));
-    assert!(holds(&after("3", "fire n1 period; drop-all; fire n1 ack; settle"), indirect));
+    assert!(!after("3", "fire n1 period; settle").holds(indirect));
+    assert!(after("3", "fire n1 period; drop-all; fire n1 ack; settle").holds(indirect));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Clusters for the tests: scripted ones, and timed ones on the simulated network.
 
-use quorum_groups::gossip::{Gossip, Measurements, Note, Write};
-use quorum_kernel::{Condition, Inspect, NodeId, Trace, World};
+use quorum_groups::gossip::{Gossip, Measurements, Write};
+use quorum_kernel::{NodeId, Trace, World};
 use quorum_sim::{Origin, Run, Scenario};
 use quorum_testing::scripted::{self, Format, choice};
 
@@ -19,10 +19,6 @@ impl Format for GossipFormat {
         format!("{write:?}")
     }
 
-    fn noted(node: NodeId, note: &Note) -> String {
-        format!("{node} notes {}", Gossip::describe_note(note))
-    }
-
     fn replied(reply: &Vec<NodeId>) -> String {
         format!("{reply:?}")
     }
@@ -38,14 +34,7 @@ impl Format for GossipFormat {
 
 /// A cluster after a script. `args` has its size, settings and variant: `3 suspicion=0 keeps-timer`.
 pub fn after(args: &str, script: &str) -> Harness {
-    let mut cluster = Harness::with(args);
-    cluster.run(script);
-    cluster
-}
-
-pub fn holds(cluster: &Harness, json: &str) -> bool {
-    let condition: Condition<Gossip> = serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"));
-    condition.holds(cluster.world(), cluster.monitor())
+    Harness::with(args).after(script)
 }
 
 /// A run in virtual time.

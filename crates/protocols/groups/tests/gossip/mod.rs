@@ -3,7 +3,10 @@
 
 mod claims;
 mod display;
-mod golden;
 mod harness;
 mod scaling;
 mod variants;
+
+quorum_testing::golden_tests! {
+    harness::GossipFormat, "gossip/testscripts", 5, "";
+}

@@ -2,7 +2,7 @@
 
 use quorum_locks::redis::{RedisLock, Redlock};
 
-use crate::redis::harness::{self, Harness, client, holds, is_resting, owner, property_holds, redis, resource};
+use crate::redis::harness::{self, Harness, client, holds, is_resting, owner, redis, resource};
 
 fn single_redis(options: &[(&str, u32)]) -> Harness<RedisLock> {
     harness::with(2, None, options)
@@ -51,9 +51,9 @@ fn the_key_is_set_only_if_it_does_not_exist() {
 fn the_key_expires() {
     let mut cluster = single_redis(&[]);
     cluster.run("invoke c1 increment\ndeliver c1>n1 Set#1\ncrash c1");
-    assert!(!property_holds(&cluster, "lock-frees"));
+    assert!(!cluster.verdict("lock-frees").holds);
     cluster.run("fire n1 expire lock");
-    assert!(property_holds(&cluster, "lock-frees") && owner(&cluster, 1).is_empty());
+    assert!(cluster.verdict("lock-frees").holds && owner(&cluster, 1).is_empty());
 }
 
 /// "This value must be unique across all clients and all lock requests."
@@ -72,7 +72,7 @@ fn a_late_delete_does_not_remove_the_next_holders_key() {
     let mut cluster = single_redis(&[]);
     cluster.run(&format!("{CHECKED}\n{C2_TAKES_OVER}\nfire c1 valid\ndeliver c1>n1 Delete"));
     assert_eq!(owner(&cluster, 1), "c2.1.1");
-    assert!(property_holds(&cluster, "owner-releases"));
+    assert!(cluster.verdict("owner-releases").holds);
 }
 
 // Why Failover-based Implementations Are Not Enough.
@@ -84,7 +84,7 @@ fn a_replica_without_the_key_grants_it_again() {
     cluster.run("invoke c1 increment\ncrash after 5 of deliver c1>n1 Set#1\ndeliver n1>c1 Answer#1\nfire n2 failover");
     assert!(holds(&cluster, 1) && owner(&cluster, 2).is_empty());
     cluster.run("invoke c2 increment\nfire c2 retry\nfire c2 retry\ndeliver c2>n2 Set#1\ndeliver n2>c2 Answer#1");
-    assert!(holds(&cluster, 2) && !property_holds(&cluster, "one-holder"));
+    assert!(holds(&cluster, 2) && !cluster.verdict("one-holder").holds);
 }
 
 /// If the write reaches the replica before the crash, the lock stays safe.
@@ -206,9 +206,9 @@ fn a_key_survives_a_crash_only_with_persistence() {
 fn without_fencing_a_late_write_causes_a_lost_update() {
     let mut cluster = single_redis(&[("fencing", 0)]);
     cluster.run(&format!("{CHECKED}\n{C2_TAKES_OVER}\nfire c2 work\nfire c2 use\ndeliver c2>n2 Write"));
-    assert!(property_holds(&cluster, "exclusion"));
+    assert!(cluster.verdict("exclusion").holds);
     cluster.run("fire c1 use\ndeliver c1>n2 Write#1");
-    assert!(!property_holds(&cluster, "exclusion"));
+    assert!(!cluster.verdict("exclusion").holds);
     assert_eq!(resource(&cluster).value, 1, "one of the two increments is lost");
 }
 
@@ -221,7 +221,7 @@ fn a_lower_fencing_token_is_rejected() {
     assert_eq!((resource(&cluster).value, resource(&cluster).highest), (0, 2));
     assert_eq!(cluster.replies, ["refused"]);
     cluster.run("fire c2 work\nfire c2 use\ndeliver c2>n2 Write#1");
-    assert!(property_holds(&cluster, "exclusion") && resource(&cluster).value == 1);
+    assert!(cluster.verdict("exclusion").holds && resource(&cluster).value == 1);
 }
 
 /// "A number that increases every time a client acquires the lock."
@@ -279,7 +279,7 @@ fn a_duplicated_read_lets_a_late_write_through() {
     cluster.run(&request_lock(2, &[3, 4, 5]));
     cluster.run("deliver c2>n6 Read#1\ndeliver n6>c2 Value#1\nfire c2 work\nfire c2 use\ndeliver c2>n6 Write#1");
     cluster.run("deliver c1>n6 Read#1.1\nfire c1 use\ndeliver c1>n6 Write#1");
-    assert!(!property_holds(&cluster, "exclusion"));
+    assert!(!cluster.verdict("exclusion").holds);
 }
 
 // Behavior that a client needs but the sources don't mention.

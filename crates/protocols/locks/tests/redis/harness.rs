@@ -2,9 +2,9 @@
 
 use std::{fmt::Write as _, marker::PhantomData};
 
-use quorum_kernel::{Choice, LabProtocol, NodeId, World};
+use quorum_kernel::{LabProtocol, NodeId, World};
 use quorum_locks::redis::{Client, Deployment, Lock, Note, Phase, Redis, Reply, Resource, Role, State, Write};
-use quorum_testing::scripted::{self, Format};
+use quorum_testing::scripted::{self, Format, choice_of};
 
 pub type Harness<P> = scripted::Harness<LockFormat<P>>;
 
@@ -71,8 +71,7 @@ fn resource_line(resource: &Resource) -> String {
 
 /// Creates a cluster with these settings.
 pub fn with<K: Deployment>(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Harness<Lock<K>> {
-    let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    Harness::chosen(&Choice { servers, mutant: mutant.map(str::to_owned), options, ..Lock::<K>::default_choice() })
+    Harness::chosen(&choice_of(servers, Lock::<K>::default_choice().clients, mutant, options))
 }
 
 // Helpers for assertions.
@@ -106,13 +105,4 @@ pub fn holds<K: Deployment>(cluster: &Harness<Lock<K>>, number: u8) -> bool {
 /// The state on the resource's disk.
 pub fn resource<K: Deployment>(cluster: &Harness<Lock<K>>) -> Resource {
     cluster.world().node(cluster.world().config().resource()).disk.resource
-}
-
-pub fn property_holds<K: Deployment>(cluster: &Harness<Lock<K>>, id: &str) -> bool {
-    cluster.monitor().broken(cluster.world(), |property| property.id == id).is_none()
-}
-
-/// The default choice with this number of clients, for random walks.
-pub fn choice<P: LabProtocol>(clients: u8) -> Choice {
-    Choice { clients, ..P::default_choice() }
 }

@@ -3,7 +3,6 @@
 //! the key store (`store`), timing (`time`) and renewals (`renewal`). `harness` sets up their clusters.
 
 mod claims;
-mod golden;
 mod harness;
 mod lasting;
 mod predicates;
@@ -12,3 +11,8 @@ mod searches;
 mod store;
 mod time;
 mod walks;
+
+quorum_testing::golden_tests! {
+    harness::LockFormat<quorum_locks::redis::RedisLock>, "redis/testscripts/redis-lock", 13, "";
+    harness::LockFormat<quorum_locks::redis::Redlock>, "redis/testscripts/redlock", 8, "";
+}

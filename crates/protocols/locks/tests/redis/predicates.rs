@@ -5,21 +5,8 @@ use quorum_locks::redis::{Deployment, Lock, Majority, RedisLock, Redlock, Reply,
 
 use crate::redis::harness::{self, Harness};
 
-fn predicate<K: Deployment>(json: &str) -> Condition<Lock<K>> {
-    serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
-}
-
-fn is_true<K: Deployment>(cluster: &Harness<Lock<K>>, json: &str) -> bool {
-    predicate(json).holds(cluster.world(), cluster.monitor())
-}
-
-/// Checks that the predicate is false after the script `before`, and true after the script `run`.
 fn becomes_true<K: Deployment>(servers: u8, before: &str, json: &str, run: &str) {
-    let mut cluster: Harness<Lock<K>> = harness::with(servers, None, &[]);
-    cluster.run(before);
-    assert!(!is_true(&cluster, json), "{json} before");
-    cluster.run(run);
-    assert!(is_true(&cluster, json), "{json} after\n{}", cluster.logs());
+    harness::with::<K>(servers, None, &[]).becomes_true(before, json, run);
 }
 
 const LOCKED: &str = "invoke c1 increment\ndeliver c1>n1 Set#1\ndeliver n1>c1 Answer#1";
@@ -85,7 +72,7 @@ fn a_rejected_client_gets_a_reply() {
     cluster.run(
         "deliver n1>c2 Answer#1\ndeliver c2>n2 Read#1\nfire c1 use\ndeliver c1>n2 Write#1\ndeliver n2>c1 Written#1",
     );
-    assert!(is_true(&cluster, r#"{"answered": {"client": "c1", "with": "refused"}}"#));
+    assert!(cluster.holds(r#"{"answered": {"client": "c1", "with": "refused"}}"#));
 }
 
 #[test]
@@ -101,11 +88,13 @@ fn a_misspelled_predicate_is_rejected() {
 fn progress_counts_the_keys_that_are_set() {
     let mut cluster: Harness<Redlock> = harness::with(6, None, &[]);
     cluster.run("invoke c1 increment\ndeliver c1>n1 Set#1\ndeliver c1>n2 Set#1\ndeliver n1>c1 Answer#1");
-    let progress = |json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let keys = Text::new("locks-keys-so-far").with("reached", 2_u32).with("needed", 3_u32).with("owner", "c1");
-    assert_eq!(progress(r#"{"keys-at-least": {"owner": "c1", "count": 3}}"#), Some(keys.clone()));
-    assert_eq!(progress(r#"{"all": [{"value": 0}, {"keys-at-least": {"owner": "c1", "count": 3}}]}"#), Some(keys));
-    assert_eq!(progress(r#"{"value": 3}"#), None);
+    assert_eq!(cluster.progress(r#"{"keys-at-least": {"owner": "c1", "count": 3}}"#), Some(keys.clone()));
+    assert_eq!(
+        cluster.progress(r#"{"all": [{"value": 0}, {"keys-at-least": {"owner": "c1", "count": 3}}]}"#),
+        Some(keys)
+    );
+    assert_eq!(cluster.progress(r#"{"value": 3}"#), None);
 }
 
 #[test]

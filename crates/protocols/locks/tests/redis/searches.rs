@@ -1,9 +1,12 @@
 //! Locks that expire are safe within bounds on time, and unsafe just outside any of them.
 
 use quorum_checker::{Limits, Outcome, Space};
-use quorum_kernel::{Bounds, Budget, Choice, Fault, LabProtocol, NodeId, Property, Timing, Trace, World};
+use quorum_kernel::{Bounds, Budget, Fault, Timing};
 use quorum_locks::redis::{Deployment, Lock, Majority, Single};
-use quorum_testing::search::search;
+use quorum_testing::{
+    scripted::choice_of,
+    search::{asking, complete, property, search, started},
+};
 
 /// Settings: the key's time to live (`ttl`), the safety margin that a client leaves (`margin`), and others.
 type Options<'a> = &'a [(&'a str, u32)];
@@ -16,28 +19,23 @@ fn space<K: Deployment>(
     bounds: Bounds,
     budget: Budget,
 ) -> Space<Lock<K>> {
-    let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    let choice = Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options, program: None };
-    let config = <Lock<K> as LabProtocol>::configure(&choice).expect("a cluster");
-    let mut world = World::new(config, Timing::Bounded(bounds));
-    world.start(&mut Trace::default());
-    let request = |number| (NodeId::client(number), "increment".parse().expect("a request"));
-    Space::new(world, budget).asking(vec![request(1), request(2)]).crashing_between_steps()
+    let world = started(&choice_of(servers, 2, mutant, options), Timing::Bounded(bounds));
+    asking(world, budget, ["c1 increment", "c2 increment"]).crashing_between_steps()
 }
 
-fn property<K: Deployment>(id: &str) -> &'static Property<Lock<K>> {
-    <Lock<K> as quorum_kernel::Spec>::properties().iter().find(|property| property.id == id).expect("a property")
+fn is_clean(space: Space<Lock<Single>>) -> bool {
+    match search(space, Limits::default(), 2).1 {
+        Outcome::Complete => true,
+        Outcome::Broken(_) => false,
+        Outcome::Limit(limit) => panic!("{limit:?}"),
+    }
 }
 
 /// Whether a lock on a single Redis is exclusive without fencing.
 fn is_exclusive([ttl, margin, work]: [u32; 3], bounds: Bounds, budget: Budget) -> bool {
     let options = [("ttl", ttl), ("margin", margin), ("work", work), ("fencing", 0)];
     let space = space::<Single>(2, None, &options, bounds, budget).checking(property("exclusion"));
-    match search(space, Limits::default(), 2).1 {
-        Outcome::Complete => true,
-        Outcome::Broken(_) => false,
-        Outcome::Limit(limit) => panic!("{limit:?}"),
-    }
+    is_clean(space)
 }
 
 /// A margin of one tick covers one tick of delay or one tick of a pause, but not both.
@@ -72,11 +70,7 @@ fn only_confirmed_renewals_keep_one_holder() {
     let has_one_holder = |mutant| {
         let options = [("ttl", 3), ("margin", 1), ("work", 4), ("renews", 2)];
         let space = space::<Single>(2, mutant, &options, Bounds::default(), Budget::NONE.with(Fault::Fire, 4));
-        match search(space.checking(property("one-holder")), Limits::default(), 2).1 {
-            Outcome::Complete => true,
-            Outcome::Broken(_) => false,
-            Outcome::Limit(limit) => panic!("{limit:?}"),
-        }
+        is_clean(space.checking(property("one-holder")))
     };
     assert!(has_one_holder(None));
     assert!(!has_one_holder(Some("renews-unconfirmed")));
@@ -90,8 +84,7 @@ fn redlock_can_be_searched_up_to_the_names_of_its_masters() {
     let fires = Budget::NONE.with(Fault::Fire, 4);
     let clean = || space::<Majority>(3, None, &options, bounds, fires).checking_all();
     let [all, up_to_names] = [clean(), clean().up_to_names()].map(|space| {
-        let (search, outcome) = search(space, Limits::default(), 2);
-        assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+        let search = complete(space);
         search.states()
     });
     assert_eq!((all, up_to_names), (30_314, 15_293));

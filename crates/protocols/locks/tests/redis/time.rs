@@ -2,6 +2,7 @@
 
 use quorum_kernel::{Action, Bounds, Choice, LabProtocol, NodeId, Spec, Step, Timing, Trace, World};
 use quorum_locks::redis::{Deployment, Lock, Majority, Phase, RedisLock, Redlock, Single, Stage, State, Timer};
+use quorum_testing::{scripted::choice_of, search::started};
 
 pub const C1: NodeId = NodeId::client(1);
 pub const N1: NodeId = NodeId::server(1);
@@ -13,12 +14,8 @@ fn after_request<K: Deployment>(servers: u8, mutant: Option<&str>, ttl: u32, mar
 
 /// The same, with any settings.
 pub fn after_request_with<K: Deployment>(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> World<Lock<K>> {
-    let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    let default = <Lock<K> as LabProtocol>::default_choice();
-    let choice = Choice { servers, mutant: mutant.map(str::to_owned), options, ..default };
-    let config = <Lock<K> as LabProtocol>::configure(&choice).expect("a valid choice");
-    let mut world = World::new(config, Timing::Bounded(Bounds::default()));
-    world.start(&mut Trace::default());
+    let choice = choice_of(servers, Lock::<K>::default_choice().clients, mutant, options);
+    let mut world = started(&choice, Timing::Bounded(Bounds::default()));
     act(&mut world, Action::Step(Step::Invoke { client: C1, request: "increment".parse().expect("a request") }));
     world
 }

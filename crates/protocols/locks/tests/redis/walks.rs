@@ -8,7 +8,7 @@ use quorum_testing::{
     walks::{Walks, weight},
 };
 
-use crate::redis::harness::{self, Harness};
+use crate::redis::harness::Harness;
 
 const CLIENTS: u8 = 3;
 
@@ -81,9 +81,7 @@ fn recover_and_finish<K: Deployment>(cluster: &mut Harness<Lock<K>>, seed: u64) 
 fn check_walks<K: Deployment>(seeds: u64, fencing: u32, steps: u32) -> usize {
     let mut writes = 0;
     for seed in 0..seeds {
-        let mut choice = harness::choice::<Lock<K>>(CLIENTS);
-        choice.options.insert("fencing".to_owned(), fencing);
-        let mut cluster = Harness::<Lock<K>>::chosen(&choice);
+        let mut cluster = Harness::<Lock<K>>::with(&format!("clients={CLIENTS} fencing={fencing}"));
         let broken = walk(&mut cluster, seed, steps);
         assert_eq!(broken, None, "seed {seed}\n{}{}", cluster.command("check").unwrap_or_default(), cluster.logs());
         recover_and_finish(&mut cluster, seed);
@@ -104,9 +102,8 @@ fn with_fencing_no_walk_loses_a_write_and_every_walk_recovers() {
 fn walks_with_wrong_clocks_lose_writes_if_fencing_is_broken() {
     // These walks fire timers at any time, which is only safe with fencing.
     let loses_a_write = |seed| {
-        let mut choice = harness::choice::<Lock<Single>>(CLIENTS);
-        choice.mutant = Some("fence-stands-still".to_owned());
-        walk(&mut Harness::<Lock<Single>>::chosen(&choice), seed, 600) == Some("exclusion")
+        walk(&mut Harness::<Lock<Single>>::with(&format!("clients={CLIENTS} fence-stands-still")), seed, 600)
+            == Some("exclusion")
     };
     assert!((0..200).any(loses_a_write));
 }

@@ -2,7 +2,7 @@
 
 use quorum_orchestrator::orchestrator::Request;
 
-use crate::orchestrator::harness::{after, broken, holds, running, stored};
+use crate::orchestrator::harness::{after, broken, running, stored};
 
 const BOTH_SETS: &str = "invoke c1 scale db 1; settle; invoke c1 scale web 2; settle";
 const EVICT_N5: &str = "isolate n5; fire n4 silence n5; fire n4 evict n5; settle";
@@ -27,7 +27,7 @@ fn a_marked_pod_is_replaced_in_a_replica_set_but_not_in_a_stateful_set() {
     let pods = ["web-2 #2 on n6", "web-3 #3 on n5 marked", "web-4 #4 on n6", "db-0 #1 on n5 marked"];
     assert_eq!(stored(cluster.world()), pods);
     cluster.run("rejoin n5; fire n5 retry; settle");
-    assert!(holds(&cluster, r#"{"converged": {}}"#));
+    assert!(cluster.holds(r#"{"converged": {}}"#));
     assert!(broken(&cluster).is_empty());
 }
 
@@ -47,7 +47,7 @@ fn nothing_is_evicted_while_no_node_reports() {
     cluster.run("fire n5 heartbeat; settle");
     assert_eq!(stored(cluster.world()), before);
     cluster.run("fire n4 evict n6; settle");
-    assert!(holds(&cluster, r#"{"runs": {"node": "n5", "pod": "web-4"}}"#));
+    assert!(cluster.holds(r#"{"runs": {"node": "n5", "pod": "web-4"}}"#));
 }
 
 #[test]
@@ -55,9 +55,9 @@ fn expired_expectations_cause_a_surplus_pod_that_is_deleted_again() {
     let mut cluster = after("", "invoke c1 scale web 1; deliver c1>n2 Request; deliver n2>n1 Request");
     cluster.run("deliver n1>n2 Event; deliver n2>n4 Event; fire n4 resync");
     assert_eq!(cluster.in_flight("n4>n2", "Create").len(), 1);
-    assert!(holds(&cluster, r#"{"creating": {}}"#));
+    assert!(cluster.holds(r#"{"creating": {}}"#));
     cluster.run("fire n4 expectations; settle");
-    assert!(!holds(&cluster, r#"{"creating": {}}"#));
+    assert!(!cluster.holds(r#"{"creating": {}}"#));
     assert_eq!(broken(&cluster), ["no-surplus"]);
     assert_eq!(running(cluster.world()), ["web-1 #1 on n5"]);
 }
@@ -117,6 +117,6 @@ fn conditions_tell_a_healthy_cluster_from_one_with_an_evicted_node() {
         (r#"{"listed": {"node": "n99"}}"#, false, false),
         (r#"{"converged": {}}"#, true, false),
     ] {
-        assert_eq!((holds(&healthy, condition), holds(&evicted, condition)), (before, afterward), "{condition}");
+        assert_eq!((healthy.holds(condition), evicted.holds(condition)), (before, afterward), "{condition}");
     }
 }

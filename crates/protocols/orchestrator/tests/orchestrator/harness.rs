@@ -1,7 +1,7 @@
 //! A cluster that runs scripts, and how its transcripts look.
 
-use quorum_kernel::{LabProtocol, NodeId, ProtocolCondition, Text, World};
-use quorum_orchestrator::orchestrator::{Orchestrator, Outcome, Write};
+use quorum_kernel::{NodeId, World};
+use quorum_orchestrator::orchestrator::{Orchestrator, Outcome};
 use quorum_testing::scripted::{self, Format};
 
 pub type Harness = scripted::Harness<OrchestratorFormat>;
@@ -10,14 +10,6 @@ pub struct OrchestratorFormat;
 
 impl Format for OrchestratorFormat {
     type Protocol = Orchestrator;
-
-    fn written(write: &Write) -> String {
-        serde_json::to_string(write).expect("it's plain data").replace('"', "")
-    }
-
-    fn noted(node: NodeId, note: &Text) -> String {
-        format!("{node} notes {note}")
-    }
 
     fn replied(reply: &Outcome) -> String {
         format!("{reply:?}")
@@ -43,20 +35,10 @@ pub fn running(world: &World<Orchestrator>) -> Vec<String> {
 
 /// A cluster that has started, and has then run a script. Unless `args` say otherwise, its store is one node.
 pub fn after(args: &str, script: &str) -> Harness {
-    let mut cluster = Harness::with(&format!("6 {args}"));
-    cluster.run("settle");
-    cluster.run(script);
-    cluster
-}
-
-/// Whether a lesson's condition is true.
-pub fn holds(cluster: &Harness, condition: &str) -> bool {
-    let condition: <Orchestrator as LabProtocol>::Predicate = serde_json::from_str(condition).expect("a condition");
-    condition.holds(cluster.world(), cluster.monitor())
+    Harness::with(&format!("6 {args}")).after("settle").after(script)
 }
 
 /// The safety properties that are false.
 pub fn broken(cluster: &Harness) -> Vec<&'static str> {
-    let verdicts = cluster.monitor().verdicts(cluster.world()).into_iter();
-    verdicts.filter(|(property, verdict)| !verdict.holds && property.id != "converges").map(|(it, _)| it.id).collect()
+    cluster.false_properties().into_iter().filter(|id| *id != "converges").collect()
 }

@@ -1,7 +1,7 @@
 //! The seven steps of <https://github.com/kubernetes/kubernetes/issues/59848>. Its `pod-0` is db-0, and its `node-1` and
 //! `node-2` are n5 and n6.
 
-use crate::orchestrator::harness::{Harness, after, broken, holds, running, stored};
+use crate::orchestrator::harness::{Harness, after, broken, running, stored};
 
 #[track_caller]
 fn expect(cluster: &Harness, in_store: &[&str], on_nodes: &[&str]) {
@@ -31,7 +31,7 @@ fn until_the_list(args: &str) -> Harness {
     expect(&cluster, &["db-0 #2 on n6"], &["db-0 #2 on n6"]);
     // 6. The first node's kubelet restarts, and lists its pods at the partitioned API server.
     cluster.run("crash n5; settle; restart n5; deliver n5>n3 List");
-    assert!(holds(&cluster, r#"{"cache-behind": {"node": "n3"}}"#));
+    assert!(cluster.holds(r#"{"cache-behind": {"node": "n3"}}"#));
     cluster
 }
 
@@ -49,8 +49,8 @@ fn a_list_from_a_cache_runs_the_pod_twice() {
 fn a_list_from_the_store_waits_for_an_api_server_that_reaches_it() {
     let mut cluster = until_the_list("");
     cluster.run("settle");
-    assert!(!holds(&cluster, r#"{"listed": {"node": "n5"}}"#));
+    assert!(!cluster.holds(r#"{"listed": {"node": "n5"}}"#));
     cluster.run("fire n5 retry; settle");
-    assert!(holds(&cluster, r#"{"listed": {"node": "n5"}}"#));
+    assert!(cluster.holds(r#"{"listed": {"node": "n5"}}"#));
     expect(&cluster, &["db-0 #2 on n6"], &["db-0 #2 on n6"]);
 }

@@ -3,8 +3,11 @@
 
 mod claims;
 mod election;
-mod golden;
 mod harness;
 mod issue;
 mod lasting;
 mod replicated;
+
+quorum_testing::golden_tests! {
+    harness::OrchestratorFormat, "orchestrator/testscripts", 5, "6 clients=1";
+}

@@ -3,9 +3,7 @@
 use quorum_kernel::NodeId;
 use quorum_paxos::paxos::*;
 
-fn ballot(text: &str) -> Ballot {
-    text.parse().expect("a valid ballot")
-}
+use crate::paxos::harness::ballot;
 
 #[test]
 fn ballots_are_ordered_by_round_and_then_by_proposer() {

@@ -1,19 +1,17 @@
 //! One test for each claim in “Paxos Made Simple”. Each test's comment cites the section.
 
 use quorum_kernel::{
-    Choice, Inspect, NodeId, Options, TraceEvent,
+    Inspect, NodeId, TraceEvent,
     inspect::{StrokeKind, Tone, VoteState},
 };
 use quorum_paxos::paxos::{Message, Nack, Note, Paxos, Promise, Proposal, Value};
-use quorum_testing::scripted::transcript::variant;
+use quorum_testing::scripted::{choice_of, transcript::variant};
 
 use crate::paxos::harness::{Harness, Queries, ballot};
 
 /// Five servers: n1 and n2 are proposers, and n3, n4 and n5 are acceptors.
 fn separate_roles(options: &[(&str, u32)]) -> Harness {
-    let roles = [("proposers", 2), ("acceptors", 3)];
-    let options: Options = roles.iter().chain(options).map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    Harness::chosen(&Choice { servers: 5, clients: 2, mutant: None, options, program: None })
+    Harness::chosen(&choice_of(5, 2, None, &[&[("proposers", 2), ("acceptors", 3)], options].concat()))
 }
 
 /// n1 has promises for 1.n1 from n3 and n4.
@@ -301,7 +299,7 @@ fn two_proposers_can_preempt_each_other_forever() {
         }
     }
     assert!((3..=5).all(|number| cluster.accepted(number).is_none()), "nothing is accepted in 100 ballots");
-    assert_eq!(cluster.promised(3), Some(ballot("51.n2")));
+    assert_eq!(cluster.disk(3).promised, Some(ballot("51.n2")));
 }
 
 /// §2.4: without competition, a proposer "will eventually choose a high enough proposal number".
@@ -336,7 +334,7 @@ fn an_acceptors_state_survives_a_restart() {
     let mut cluster = separate_roles(&[]);
     cluster.run(N1_PREPARED);
     cluster.run("deliver n1>n3 Accept#1\ncrash n3\nrestart n3");
-    assert_eq!((cluster.promised(3), cluster.accepted(3).as_deref()), (Some(ballot("1.n1")), Some("A in 1.n1")));
+    assert_eq!((cluster.disk(3).promised, cluster.accepted(3).as_deref()), (Some(ballot("1.n1")), Some("A in 1.n1")));
 }
 
 /// §2.5: "Different proposers choose their numbers from disjoint sets of numbers."

@@ -1,11 +1,11 @@
 //! The roles that a cluster's settings give its servers.
 
-use quorum_kernel::{BadChoice, Choice, LabProtocol, NodeId, Options};
+use quorum_kernel::{BadChoice, LabProtocol, NodeId};
 use quorum_paxos::paxos::*;
+use quorum_testing::scripted::choice_of;
 
 fn choose(servers: u8, options: &[(&str, u32)]) -> Result<Config, BadChoice> {
-    let options: Options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    Paxos::correct(&Choice { servers, clients: 1, mutant: None, options, program: None })
+    Paxos::correct(&choice_of(servers, 1, None, options))
 }
 
 #[test]

@@ -68,8 +68,6 @@ impl Format for PaxosFormat {
 /// Looks up the cluster's state for assertions.
 pub trait Queries {
     fn server(&self, number: u8) -> &Server;
-    fn disk(&self, number: u8) -> &Disk;
-    fn promised(&self, number: u8) -> Option<Ballot>;
     /// The proposal that a server has accepted, such as `A in 1.n1`.
     fn accepted(&self, number: u8) -> Option<String>;
     /// The value that a server has learned.
@@ -84,14 +82,6 @@ impl Queries for Harness {
             Some(State::Server(server)) => server,
             _ => panic!("n{number} is down"),
         }
-    }
-
-    fn disk(&self, number: u8) -> &Disk {
-        self.world().node(NodeId::server(number)).disk
-    }
-
-    fn promised(&self, number: u8) -> Option<Ballot> {
-        self.disk(number).promised
     }
 
     fn accepted(&self, number: u8) -> Option<String> {

@@ -5,9 +5,12 @@
 mod ballot;
 mod claims;
 mod config;
-mod golden;
 mod harness;
 mod predicates;
 mod searches;
 mod variants;
 mod walks;
+
+quorum_testing::golden_tests! {
+    harness::PaxosFormat, "paxos/testscripts", 20, "servers=3 clients=2";
+}

@@ -5,21 +5,8 @@ use quorum_paxos::paxos::Paxos;
 
 use crate::paxos::harness::Harness;
 
-fn predicate(json: &str) -> Condition<Paxos> {
-    serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
-}
-
-fn holds(cluster: &Harness, json: &str) -> bool {
-    predicate(json).holds(cluster.world(), cluster.monitor())
-}
-
-/// Asserts that the predicate is false after the script `before`, and true after `run` follows it.
 fn becomes_true(before: &str, json: &str, run: &str) {
-    let mut cluster = Harness::of(3, 2);
-    cluster.run(before);
-    assert!(!holds(&cluster, json), "{json} before");
-    cluster.run(run);
-    assert!(holds(&cluster, json), "{json} after\n{}", cluster.logs());
+    Harness::of(3, 2).becomes_true(before, json, run);
 }
 
 const REQUEST_DELIVERED: &str = "invoke c1 propose A\ndeliver c1>n1 Request#1";
@@ -79,9 +66,9 @@ fn a_predicate_is_false_unless_every_field_matches() {
         r#"{"answered": {"client": "n1"}}"#,
         r#"{"answered": {"client": "c9"}}"#,
     ] {
-        assert!(!holds(&cluster, json), "{json}");
+        assert!(!cluster.holds(json), "{json}");
     }
-    assert!(holds(&cluster, r#"{"bound": {"node": "n3", "ballot": null}}"#));
+    assert!(cluster.holds(r#"{"bound": {"node": "n3", "ballot": null}}"#));
 }
 
 #[test]
@@ -99,21 +86,20 @@ fn a_misspelled_predicate_is_rejected() {
 
 #[test]
 fn progress_counts_promises_and_acceptances_of_the_highest_ballot() {
-    let progress = |cluster: &Harness, json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let mut cluster = Harness::of(5, 2);
-    assert_eq!(progress(&cluster, r#"{"chosen": {}}"#), Some(Text::new("paxos-no-ballot")));
+    assert_eq!(cluster.progress(r#"{"chosen": {}}"#), Some(Text::new("paxos-no-ballot")));
     cluster.run("invoke c1 propose A\ndeliver c1>n1 Request#1\ndeliver n1>n3 Prepare#1\ndeliver n3>n1 Promise#1");
     let so_far = |id: &str, node: &str, ballot: &str, count: u32| {
         Text::new(id).with("node", node).with("ballot", ballot).with("count", count).with("needed", 3_u32)
     };
     let promised = so_far("paxos-promised-so-far", "n1", "1.n1", 2);
-    assert_eq!(progress(&cluster, r#"{"chosen": {}}"#), Some(promised.clone()));
-    assert_eq!(progress(&cluster, r#"{"all": [{"preparing": {}}, {"knows": {}}]}"#), Some(promised));
+    assert_eq!(cluster.progress(r#"{"chosen": {}}"#), Some(promised.clone()));
+    assert_eq!(cluster.progress(r#"{"all": [{"preparing": {}}, {"knows": {}}]}"#), Some(promised));
     cluster.run("deliver n1>n4 Prepare#1\ndeliver n4>n1 Promise#1");
-    assert_eq!(progress(&cluster, r#"{"knows": {}}"#), Some(so_far("paxos-accepted-so-far", "n1", "1.n1", 1)));
+    assert_eq!(cluster.progress(r#"{"knows": {}}"#), Some(so_far("paxos-accepted-so-far", "n1", "1.n1", 1)));
     cluster.run("invoke c2 propose B\ndeliver c2>n2 Request#1");
-    assert_eq!(progress(&cluster, r#"{"knows": {}}"#), Some(so_far("paxos-promised-so-far", "n2", "1.n2", 1)));
+    assert_eq!(cluster.progress(r#"{"knows": {}}"#), Some(so_far("paxos-promised-so-far", "n2", "1.n2", 1)));
     let known = Text::new("paxos-known-so-far").with("count", 0_u32).with("needed", 2_u32);
-    assert_eq!(progress(&cluster, r#"{"known-by": 2}"#), Some(known));
-    assert_eq!(progress(&cluster, r#"{"accepted": {"node": "n3"}}"#), None);
+    assert_eq!(cluster.progress(r#"{"known-by": 2}"#), Some(known));
+    assert_eq!(cluster.progress(r#"{"accepted": {"node": "n3"}}"#), None);
 }

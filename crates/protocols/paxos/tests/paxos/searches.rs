@@ -1,22 +1,16 @@
 //! Searches of small Paxos clusters.
 
 use quorum_checker::{Limits, Outcome, Space};
-use quorum_kernel::{Budget, Fault, NodeId, Property, Spec, Timing, Trace, World};
+use quorum_kernel::{Budget, Fault, Timing, Trace, World};
 use quorum_paxos::paxos::{Config, Paxos};
-use quorum_testing::search::search;
+use quorum_testing::search::{asking, complete, property, search};
 
 /// The space of a Paxos cluster whose servers have every role, with one client for each value to propose.
 fn space(servers: u8, values: &[&str], budget: Budget) -> Space<Paxos> {
     let clients = u8::try_from(values.len()).expect("a few values");
     let mut world = World::new(Config::new(servers, clients), Timing::Asynchronous);
     world.start(&mut Trace::default());
-    let request =
-        |(client, value): (u8, &&str)| (NodeId::client(client), format!("propose {value}").parse().expect("a request"));
-    Space::new(world, budget).asking((1..).zip(values).map(request).collect())
-}
-
-fn property(id: &str) -> &'static Property<Paxos> {
-    Paxos::properties().iter().find(|property| property.id == id).expect("a property of Paxos")
+    asking(world, budget, (1..).zip(values).map(|(client, value)| format!("c{client} propose {value}")))
 }
 
 const CRASH: Budget = Budget::NONE.with(Fault::Crash, 1);
@@ -25,8 +19,7 @@ const CRASH: Budget = Budget::NONE.with(Fault::Crash, 1);
 fn once_faults_are_healed_every_client_gets_an_answer() {
     let decided = property("decided");
     for (servers, values) in [(3, &["A"][..]), (2, &["A", "B"])] {
-        let (_, outcome) = search(space(servers, values, CRASH).checking(decided), Limits::default(), 2);
-        assert!(matches!(outcome, Outcome::Complete), "{servers} servers: {outcome:?}");
+        complete(space(servers, values, CRASH).checking(decided));
         // Two actions aren't enough for both phases, so the clients are still waiting.
         let too_short = space(servers, values, CRASH).checking(decided).within(2);
         let (_, outcome) = search(too_short, Limits::default(), 2);

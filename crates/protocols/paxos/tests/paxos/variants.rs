@@ -1,22 +1,13 @@
 //! What the standard tests don't show about the buggy variants. `violations/` has a run for each that breaks safety.
 
-use quorum_kernel::{Choice, LabProtocol, Options};
-use quorum_paxos::paxos::Paxos;
+use quorum_testing::scripted::choice_of;
 
 use crate::paxos::harness::{Harness, Queries};
 
 /// Asserts that the script makes the variant violate `expected`, and that the correct protocol violates nothing.
 fn assert_exposes_bug(mutant: &str, servers: u8, options: &[(&str, u32)], expected: &str, script: &str) {
-    let options: Options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    let choice = Choice { servers, clients: 2, options, ..Paxos::default_choice() };
-    let mut correct = Harness::chosen(&choice);
-    correct.run_what_can(script);
-    assert_eq!(correct.violated, None, "the correct protocol violated a property\n{}", correct.logs());
-    let mut buggy = Harness::chosen(&Choice { mutant: Some(mutant.to_owned()), ..choice });
-    buggy.run_what_can(script);
-    assert_eq!(buggy.violated, Some(expected), "{mutant}\n{}", buggy.logs());
-    let always = buggy.monitor().verdicts(buggy.world()).into_iter();
-    let broken: Vec<_> = always.filter(|(_, verdict)| !verdict.holds).map(|(property, _)| property.id).collect();
+    let buggy = Harness::assert_exposes_bug(&choice_of(servers, 2, Some(mutant), options), expected, script);
+    let broken = buggy.false_properties();
     assert!(broken.contains(&"agreement"), "{mutant} should violate agreement, not just {broken:?}\n{}", buggy.logs());
 }
 
@@ -97,9 +88,7 @@ fn accept_does_not_promise() {
 
 /// Runs a script with two proposers that don't accept, three acceptors, and no announcements.
 fn run_apart(mutant: &str, script: &str) -> Harness {
-    let mut cluster = Harness::with(&format!("servers=5 clients=2 proposers=2 proposers-accept=0 announce=0 {mutant}"));
-    cluster.run(script);
-    cluster
+    Harness::with(&format!("servers=5 clients=2 proposers=2 proposers-accept=0 announce=0 {mutant}")).after(script)
 }
 
 /// n3 and n4 choose A. n2 then only reaches n4 and n5.

@@ -49,13 +49,6 @@ fn long_random_walks_are_safe() {
 
 /// Heals all faults and fires each node's timer in turn. Every request must be answered, all with the same value.
 fn heal_and_assert_progress(cluster: &mut Harness, seed: u64) {
-    let undecided = |cluster: &Harness| {
-        cluster
-            .monitor()
-            .verdicts(cluster.world())
-            .iter()
-            .any(|(property, verdict)| property.id == "decided" && !verdict.holds)
-    };
     cluster.repair();
     cluster.run("settle");
     for _ in 0..20 {
@@ -79,7 +72,7 @@ fn heal_and_assert_progress(cluster: &mut Harness, seed: u64) {
         for turn in turns {
             cluster.run_what_can(&turn);
         }
-        if !undecided(cluster) {
+        if cluster.verdict("decided").holds {
             assert!(cluster.replies.windows(2).all(|two| two[0] == two[1]), "seed {seed}: {:?}", cluster.replies);
             return;
         }

@@ -5,11 +5,7 @@ use quorum_hashing::Ring;
 use quorum_kernel::{LabProtocol, NodeId, Property, Spec};
 use quorum_placing::hash_ring::{HashRing, Message, Nodes, Placement, Places};
 
-use crate::hash_ring::harness::{Harness, ONE, Queries, new_cluster, six};
-
-fn nodes(numbers: impl IntoIterator<Item = u8>) -> Nodes {
-    numbers.into_iter().map(NodeId::server).collect()
-}
+use crate::hash_ring::harness::{Harness, ONE, Queries, new_cluster, nodes, six};
 
 /// The cluster's key placement.
 fn places(cluster: &Harness) -> &Places {

@@ -6,7 +6,7 @@ use quorum_kernel::{
 };
 use quorum_placing::hash_ring::HashRing;
 
-use crate::hash_ring::harness::{Harness, ONE, Queries, new_cluster, six};
+use crate::hash_ring::harness::{Harness, ONE, new_cluster, six};
 
 const N2: NodeId = NodeId::server(2);
 const N3: NodeId = NodeId::server(3);

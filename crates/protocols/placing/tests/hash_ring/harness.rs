@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
-use quorum_kernel::{Choice, LabProtocol, NodeId, World};
-use quorum_placing::hash_ring::{Disk, HashRing, Note, Reply, VIEW_COORDINATOR, Write};
-use quorum_testing::scripted::{self, Format};
+use quorum_kernel::{LabProtocol, NodeId, World};
+use quorum_placing::hash_ring::{HashRing, Nodes, Note, Reply, VIEW_COORDINATOR, Write};
+use quorum_testing::scripted::{self, Format, choice_of};
 
 pub type Harness = scripted::Harness<HashRingFormat>;
 
@@ -67,8 +67,7 @@ impl Format for HashRingFormat {
 
 /// Creates a cluster with these settings that runs the correct protocol or a mutant.
 pub fn new_cluster(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Harness {
-    let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    Harness::chosen(&Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options, program: None })
+    Harness::chosen(&choice_of(servers, 2, mutant, options))
 }
 
 /// One replica and one virtual node. With three servers, n2 owns all keys. If n3 joins, it takes over `a` but not `d`.
@@ -79,9 +78,12 @@ pub fn six() -> Harness {
     Harness::chosen(&HashRing::default_choice())
 }
 
+pub fn nodes(numbers: impl IntoIterator<Item = u8>) -> Nodes {
+    numbers.into_iter().map(NodeId::server).collect()
+}
+
 /// Looks up the cluster's state for assertions.
 pub trait Queries {
-    fn disk(&self, number: u8) -> &Disk;
     /// The value of a key on a storage node's disk.
     fn value(&self, number: u8, key: &str) -> Option<String>;
     /// The numbers of the nodes that store a key.
@@ -91,10 +93,6 @@ pub trait Queries {
 }
 
 impl Queries for Harness {
-    fn disk(&self, number: u8) -> &Disk {
-        self.world().node(NodeId::server(number)).disk
-    }
-
     fn value(&self, number: u8, key: &str) -> Option<String> {
         self.disk(number).items.get(key).map(|item| item.value.to_string())
     }

@@ -7,7 +7,6 @@ mod claims;
 mod compared;
 mod dead_nodes;
 mod display;
-mod golden;
 mod harness;
 mod nodes;
 mod placements;
@@ -15,3 +14,7 @@ mod predicates;
 mod searches;
 mod variants;
 mod walks;
+
+quorum_testing::golden_tests! {
+    harness::HashRingFormat, "hash_ring/testscripts", 18, "servers=3 clients=2 replicas=1 virtual-nodes=1";
+}

@@ -1,15 +1,12 @@
 //! Runs the same scenario under each hashing scheme, and checks which keys move and how many.
 
-use quorum_kernel::{LabProtocol, NodeId, Text, Verdict};
-use quorum_placing::hash_ring::{HashRing, Nodes};
+use quorum_kernel::{LabProtocol, Text, Verdict};
+use quorum_placing::hash_ring::HashRing;
+use quorum_testing::search::property;
 
-use crate::hash_ring::harness::{Harness, Queries, new_cluster};
+use crate::hash_ring::harness::{Harness, Queries, new_cluster, nodes};
 
 const KEYS: core::ops::RangeInclusive<char> = 'a'..='z';
-
-fn nodes(numbers: impl IntoIterator<Item = u8>) -> Nodes {
-    numbers.into_iter().map(NodeId::server).collect()
-}
 
 /// Writes all keys to four members with one replica, and then adds a fifth member.
 fn after_join(placement: u32) -> Harness {
@@ -75,10 +72,8 @@ fn a_key_is_copied_exactly_if_its_owner_changes() {
 #[test]
 fn keys_that_move_between_nodes_that_stay_are_counted() {
     let only_what_must_move = |cluster: &Harness| {
-        let verdicts = cluster.monitor().verdicts(cluster.world());
-        let found = verdicts.into_iter().find(|(property, _)| property.id == "only-what-must-move");
-        let (property, verdict) = found.expect("the property exists");
-        (verdict, (property.fault_model)(cluster.world().config()).is_some())
+        let id = "only-what-must-move";
+        (cluster.verdict(id), (property::<HashRing>(id).fault_model)(cluster.world().config()).is_some())
     };
     let (verdict, is_guaranteed) = only_what_must_move(&after_join(1));
     let counts = [("moved", 24_u32), ("keys", 26), ("needed", 5)];
@@ -132,8 +127,7 @@ fn fair_shares_have_a_fixed_limit_and_even_load_does_not() {
     for (virtual_nodes, is_fair) in [(1, false), (256, true)] {
         let mut cluster = new_cluster(6, None, &[("virtual-nodes", virtual_nodes)]);
         cluster.run("invoke c1 leave n2; settle");
-        let verdicts = cluster.monitor().verdicts(cluster.world());
-        let holds = |id: &str| verdicts.iter().any(|(property, verdict)| property.id == id && verdict.holds);
+        let holds = |id| cluster.verdict(id).holds;
         assert_eq!((holds("even-load"), holds("fair-shares")), (true, is_fair), "{virtual_nodes} points");
     }
 }

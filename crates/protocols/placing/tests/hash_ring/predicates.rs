@@ -5,21 +5,8 @@ use quorum_placing::hash_ring::HashRing;
 
 use crate::hash_ring::harness::{Harness, ONE, new_cluster};
 
-fn predicate(json: &str) -> Condition<HashRing> {
-    serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
-}
-
-fn holds(cluster: &Harness, json: &str) -> bool {
-    predicate(json).holds(cluster.world(), cluster.monitor())
-}
-
-/// Checks that the predicate is false after the script `before`, and true after the script `run`.
 fn becomes_true(before: &str, json: &str, run: &str) {
-    let mut cluster = new_cluster(3, None, ONE);
-    cluster.run(before);
-    assert!(!holds(&cluster, json), "{json} before");
-    cluster.run(run);
-    assert!(holds(&cluster, json), "{json} after\n{}", cluster.logs());
+    new_cluster(3, None, ONE).becomes_true(before, json, run);
 }
 
 const JOINING: &str = "invoke c2 join n3\ndeliver c2>n1 Change#1";
@@ -87,14 +74,14 @@ fn predicates_are_false_for_nodes_they_do_not_apply_to() {
         r#"{"answered": {"client": "c1", "times": 0}}"#,
         r#"{"told": {"client": "n2", "answer": "done"}}"#,
     ] {
-        assert!(!holds(&cluster, json), "{json}");
+        assert!(!cluster.holds(json), "{json}");
     }
 }
 
 #[test]
 fn sample_keys_are_counted_over_all_changes() {
     let is_exactly = |cluster: &Harness, field: &str, count: u32| {
-        let at_least = |count: u32| holds(cluster, &format!(r#"{{"sample-keys": {{"{field}": {count}}}}}"#));
+        let at_least = |count: u32| cluster.holds(format!(r#"{{"sample-keys": {{"{field}": {count}}}}}"#));
         at_least(count) && !at_least(count + 1)
     };
     // n5 takes 305 of n4's 350 keys, and gives them back. n2 keeps its 430.
@@ -121,12 +108,11 @@ fn a_misspelled_predicate_is_rejected() {
 #[test]
 fn progress_shows_how_many_nodes_have_sent_their_keys() {
     let cluster = new_cluster(3, None, ONE);
-    let progress = |json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let text = Text::new("hash-ring-heard-so-far").with("node", "n3").with("heard", 0_u32).with("needed", 1_u32);
-    assert_eq!(progress(r#"{"heard": {"node": "n3", "at-least": 1}}"#), Some(text.clone()));
+    assert_eq!(cluster.progress(r#"{"heard": {"node": "n3", "at-least": 1}}"#), Some(text.clone()));
     assert_eq!(
-        progress(r#"{"all": [{"not": {"changing": {}}}, {"heard": {"node": "n3", "at-least": 1}}]}"#),
+        cluster.progress(r#"{"all": [{"not": {"changing": {}}}, {"heard": {"node": "n3", "at-least": 1}}]}"#),
         Some(text)
     );
-    assert_eq!(progress(r#"{"changing": {}}"#), None);
+    assert_eq!(cluster.progress(r#"{"changing": {}}"#), None);
 }

@@ -1,9 +1,12 @@
 //! Searches of a small hash ring: a node joins or leaves while a client writes.
 
-use quorum_checker::{Limits, Outcome, Space};
-use quorum_kernel::{Budget, Choice, Fault, LabProtocol, NodeId, Options, Property, Spec, Timing, Trace, World};
+use quorum_checker::Space;
+use quorum_kernel::{Budget, Fault, Timing};
 use quorum_placing::hash_ring::HashRing;
-use quorum_testing::search::search;
+use quorum_testing::{
+    scripted::choice_of,
+    search::{asking, complete, property, started},
+};
 
 const CRASH: Budget = Budget::NONE.with(Fault::Crash, 1);
 
@@ -11,19 +14,7 @@ const CRASH: Budget = Budget::NONE.with(Fault::Crash, 1);
 /// `a`. Each request names its client.
 fn space(budget: Budget, spare: u32, requests: &[&str]) -> Space<HashRing> {
     let options = [("replicas", 1), ("virtual-nodes", 1), ("spare", spare)];
-    let options: Options = options.map(|(id, value)| (id.to_owned(), value)).into();
-    let choice = Choice { servers: 3, clients: 2, mutant: None, options, program: None };
-    let mut world = World::new(HashRing::configure(&choice).expect("a cluster"), Timing::Asynchronous);
-    world.start(&mut Trace::default());
-    let parse = |text: &&str| {
-        let (client, request) = text.split_once(' ').expect("a client and its request");
-        (client.parse::<NodeId>().expect("a client"), request.parse().expect("a request"))
-    };
-    Space::new(world, budget).asking(requests.iter().map(parse).collect())
-}
-
-fn property(id: &str) -> &'static Property<HashRing> {
-    HashRing::properties().iter().find(|property| property.id == id).expect("a property")
+    asking(started(&choice_of(3, 2, None, &options), Timing::Asynchronous), budget, requests)
 }
 
 #[test]
@@ -33,8 +24,7 @@ fn a_correct_ring_has_no_violation_and_a_known_number_of_states() {
         (Budget::NONE.with(Fault::Drop, 1), 1, &["c1 put a 1", "c2 join n3"], 55_008, 27),
     ] {
         let space = space(budget, spare, requests).checking_all();
-        let (search, outcome) = search(space, Limits::default(), 2);
-        assert!(matches!(outcome, Outcome::Complete), "{requests:?}: {outcome:?}");
+        let search = complete(space);
         assert_eq!((search.states(), search.depth()), (states, depth), "{requests:?}, {budget:?}");
     }
 }
@@ -43,15 +33,13 @@ fn a_correct_ring_has_no_violation_and_a_known_number_of_states() {
 #[test]
 fn once_faults_are_healed_every_change_ends() {
     let space = space(CRASH, 1, &["c2 join n3"]).checking(property("changes-end"));
-    let (_, outcome) = search(space, Limits::default(), 2);
-    assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+    complete(space);
 }
 
 /// Without this, the searches above could be clean because nothing happens in them.
 #[test]
 fn keys_move_in_some_run() {
     let space = space(Budget::NONE, 1, &["c1 put a 1", "c2 join n3"]).checking(property("keys-move"));
-    let (search, outcome) = search(space, Limits::default(), 2);
-    assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+    let search = complete(space);
     assert!(search.sometimes().all(|(_, met)| met));
 }

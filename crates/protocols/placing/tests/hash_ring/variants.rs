@@ -1,16 +1,8 @@
 //! What the standard tests don't show about the buggy variants. `violations/` has a run for each that breaks safety.
 
-use crate::hash_ring::harness::{ONE, Queries, new_cluster};
+use quorum_testing::scripted::choice_of;
 
-/// Runs a script on a mutant and on the correct protocol, and checks that only the mutant violates a property.
-fn assert_only_mutant_violates(mutant: &str, property: &str, servers: u8, options: &[(&str, u32)], script: &str) {
-    let mut correct = new_cluster(servers, None, options);
-    correct.run_what_can(script);
-    assert_eq!(correct.violated, None, "the correct protocol violated a property\n{}", correct.logs());
-    let mut buggy = new_cluster(servers, Some(mutant), options);
-    buggy.run_what_can(script);
-    assert_eq!(buggy.violated, Some(property), "{mutant}\n{}", buggy.logs());
-}
+use crate::hash_ring::harness::{Harness, ONE, Queries, new_cluster};
 
 /// n3 is already in the new view and n2 isn't. Both serve clients that use the previous view.
 #[test]
@@ -23,7 +15,7 @@ fn serves_stale() {
         deliver n2>n3 Copy#1
         deliver n3>n1 Ready#1
         deliver n1>n3 Announce#2";
-    assert_only_mutant_violates("serves-stale", "one-owner", 3, ONE, script);
+    Harness::assert_exposes_bug(&choice_of(3, 2, Some("serves-stale"), ONE), "one-owner", script);
     // The consequence: c1 doesn't know that n3 has joined, writes to n2, and gets an acknowledgement.
     let mut buggy = new_cluster(3, Some("serves-stale"), ONE);
     buggy.run("invoke c2 join n3\nsettle\ninvoke c1 put a 2\nsettle");
@@ -37,7 +29,7 @@ fn skips_silent_lets_a_server_return_with_old_data() {
     let options = &[("replicas", 1), ("virtual-nodes", 1), ("spare", 0)];
     let script = "invoke c1 put a 1; settle; crash n3; invoke c2 put a 2; settle; fire c2 retry; settle
         restart n3; invoke c1 get a; settle";
-    assert_only_mutant_violates("skips-silent", "linearizable", 3, options, script);
+    Harness::assert_exposes_bug(&choice_of(3, 2, Some("skips-silent"), options), "linearizable", script);
     // The client that has skipped n3 asks it again too.
     let mut buggy = new_cluster(3, Some("skips-silent"), options);
     buggy.run(script);
@@ -65,8 +57,7 @@ fn switches_at_once_is_judged_by_the_change_that_has_just_ended() {
     for (mutant, is_needed) in [("switches-at-once", true), ("switches-at-once+spaces-evenly", false)] {
         let mut cluster = new_cluster(5, Some(mutant), ONE);
         cluster.run(&format!("{puts}invoke c2 join n5; settle; invoke c2 leave n3; settle"));
-        let verdicts = cluster.monitor().verdicts(cluster.world());
-        let holds = |id: &str| verdicts.iter().any(|(property, verdict)| property.id == id && verdict.holds);
+        let holds = |id| cluster.verdict(id).holds;
         assert_eq!((holds("keys-move"), holds("only-what-must-move")), (true, is_needed), "{mutant}");
     }
 }

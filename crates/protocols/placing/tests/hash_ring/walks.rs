@@ -1,13 +1,13 @@
 //! Random walks, and then progress once all faults are healed.
 
-use quorum_kernel::{Action, Choice, Step};
+use quorum_kernel::{Action, Step};
 use quorum_placing::hash_ring::{HashRing, State, VIEW_COORDINATOR};
 use quorum_testing::{
     random::Random,
     walks::{Walks, weight},
 };
 
-use crate::hash_ring::harness::{Harness, Queries};
+use crate::hash_ring::harness::Harness;
 
 pub const WALKS: Walks<HashRing> = Walks {
     requests: 16,
@@ -32,22 +32,17 @@ fn request(random: &mut Random, servers: u8) -> String {
     }
 }
 
-/// The number of servers and the settings for a seed. Seeds cycle through five kinds of cluster.
-fn kind(seed: u64) -> (u8, &'static [(&'static str, u32)]) {
-    const KINDS: [(u8, &[(&str, u32)]); 5] = [
-        (3, &[("replicas", 1), ("virtual-nodes", 1)]),
-        (4, &[("replicas", 1), ("virtual-nodes", 2)]),
-        (5, &[("replicas", 2), ("virtual-nodes", 2)]),
-        (6, &[]),
-        (5, &[("placement", 1), ("replicas", 1)]),
-    ];
-    KINDS[usize::try_from(seed % 5).expect("less than 5")]
-}
-
+/// The cluster for a seed. Seeds cycle through five kinds of cluster.
 pub fn cluster_of(seed: u64, mutant: Option<&str>) -> Harness {
-    let (servers, options) = kind(seed);
-    let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    Harness::chosen(&Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options, program: None })
+    const KINDS: [&str; 5] = [
+        "3 replicas=1 virtual-nodes=1",
+        "4 replicas=1 virtual-nodes=2",
+        "5 replicas=2 virtual-nodes=2",
+        "6",
+        "5 placement=1 replicas=1",
+    ];
+    let kind = KINDS[usize::try_from(seed % 5).expect("less than 5")];
+    Harness::with(&format!("{kind} clients=2 {}", mutant.unwrap_or_default()))
 }
 
 /// Runs and checks one walk per seed. Returns the total numbers of membership changes and replies.

@@ -17,7 +17,7 @@ const N2: NodeId = NodeId::server(2);
 fn a_smaller_term_is_updated_to_the_larger_value() {
     let mut cluster = Harness::of(3, 0);
     cluster.run("fire n1 election\nfire n1 election\ndeliver n1>n2 RequestVote#2");
-    assert_eq!((cluster.term(2), cluster.voted_for(2)), (2, Some(N1)));
+    assert_eq!((cluster.disk(2).term, cluster.disk(2).voted_for), (2, Some(N1)));
 }
 
 /// §5.1: "If a candidate or leader discovers that its term is out of date, it immediately reverts to follower state."
@@ -26,7 +26,7 @@ fn a_leader_with_a_stale_term_reverts_to_follower() {
     let mut cluster = Harness::of(3, 0);
     cluster.run("elect n1\nfire n2 election\ndeliver n2>n1 RequestVote#1");
     assert!(!cluster.is_leader(1));
-    assert_eq!(cluster.term(1), 2);
+    assert_eq!(cluster.disk(1).term, 2);
 }
 
 /// §5.1: "If a server receives a request with a stale term number, it rejects the request."
@@ -49,7 +49,9 @@ fn a_request_with_a_stale_term_is_rejected() {
 #[test]
 fn servers_begin_as_followers() {
     let cluster = Harness::of(5, 0);
-    assert!((1..=5).all(|number| variant(&cluster.server(number).role) == "Follower" && cluster.term(number) == 0));
+    assert!(
+        (1..=5).all(|number| variant(&cluster.server(number).role) == "Follower" && cluster.disk(number).term == 0)
+    );
 }
 
 /// §5.2: "To begin an election, a follower increments its current term and transitions to candidate state. It then
@@ -58,7 +60,7 @@ fn servers_begin_as_followers() {
 fn a_candidate_increments_its_term_votes_for_itself_and_asks_all_others() {
     let mut cluster = Harness::of(5, 0);
     cluster.run("fire n1 election");
-    assert_eq!((cluster.term(1), cluster.voted_for(1)), (1, Some(N1)));
+    assert_eq!((cluster.disk(1).term, cluster.disk(1).voted_for), (1, Some(N1)));
     assert!((2..=5).all(|number| cluster.in_flight(&format!("n1>n{number}"), "RequestVote").len() == 1));
 }
 
@@ -78,7 +80,7 @@ fn a_candidate_needs_a_majority_of_the_full_cluster() {
 fn each_server_votes_once_per_term_first_come_first_served() {
     let mut cluster = Harness::of(3, 0);
     cluster.run("fire n1 election\nfire n2 election\ndeliver n2>n3 RequestVote#1\ndeliver n1>n3 RequestVote#1\nsettle");
-    assert_eq!(cluster.voted_for(3), Some(N2));
+    assert_eq!(cluster.disk(3).voted_for, Some(N2));
     assert!(cluster.is_leader(2) && !cluster.is_leader(1));
 }
 
@@ -119,7 +121,7 @@ fn a_split_vote_ends_in_a_new_election() {
     assert!((1..=4).all(|number| !cluster.is_leader(number)));
     cluster.run("elect n1");
     assert!(cluster.is_leader(1));
-    assert_eq!(cluster.term(1), 2);
+    assert_eq!(cluster.disk(1).term, 2);
 }
 
 /// Figure 2: the election timer is reset on "granting vote to candidate", but not on denying a vote.

@@ -89,8 +89,6 @@ impl Format for RaftFormat {
 pub trait Queries {
     fn server(&self, number: u8) -> &Server;
     fn is_leader(&self, number: u8) -> bool;
-    fn term(&self, number: u8) -> u64;
-    fn voted_for(&self, number: u8) -> Option<NodeId>;
     fn log(&self, number: u8) -> &Log;
     /// The term of each entry in a server's log.
     fn terms(&self, number: u8) -> Vec<u64>;
@@ -109,16 +107,8 @@ impl Queries for Harness {
         matches!(self.server(number).role, Role::Leader(_))
     }
 
-    fn term(&self, number: u8) -> u64 {
-        self.world().node(NodeId::server(number)).disk.term
-    }
-
-    fn voted_for(&self, number: u8) -> Option<NodeId> {
-        self.world().node(NodeId::server(number)).disk.voted_for
-    }
-
     fn log(&self, number: u8) -> &Log {
-        &self.world().node(NodeId::server(number)).disk.log
+        &self.disk(number).log
     }
 
     fn terms(&self, number: u8) -> Vec<u64> {

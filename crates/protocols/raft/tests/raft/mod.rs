@@ -6,7 +6,6 @@
 
 mod claims;
 mod first_program;
-mod golden;
 mod harness;
 mod log;
 mod methods;
@@ -19,3 +18,7 @@ mod state;
 mod symmetry;
 mod variants;
 mod walks;
+
+quorum_testing::golden_tests! {
+    harness::RaftFormat, "raft/testscripts", 20, "servers=3 clients=0";
+}

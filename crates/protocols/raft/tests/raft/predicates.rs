@@ -5,21 +5,8 @@ use quorum_raft::raft::Raft;
 
 use crate::raft::harness::Harness;
 
-fn predicate(json: &str) -> Condition<Raft> {
-    serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
-}
-
-fn holds(cluster: &Harness, json: &str) -> bool {
-    predicate(json).holds(cluster.world(), cluster.monitor())
-}
-
-/// Asserts that the predicate is false after the script `before`, and true after `run` follows it.
 fn becomes_true(servers: u8, before: &str, json: &str, run: &str) {
-    let mut cluster = Harness::of(servers, 1);
-    cluster.run(before);
-    assert!(!holds(&cluster, json), "{json} before");
-    cluster.run(run);
-    assert!(holds(&cluster, json), "{json} after\n{}", cluster.logs());
+    Harness::of(servers, 1).becomes_true(before, json, run);
 }
 
 #[test]
@@ -81,7 +68,7 @@ fn each_predicate_becomes_true() {
 fn a_predicate_is_false_unless_every_field_matches() {
     let mut cluster = Harness::of(3, 1);
     cluster.run("elect n1\ninvoke c1 put x 1\nsettle\ncrash n2");
-    assert!(holds(&cluster, r#"{"entry": {"node": "n2", "index": 2}}"#), "the log survives on disk");
+    assert!(cluster.holds(r#"{"entry": {"node": "n2", "index": 2}}"#), "the log survives on disk");
     for json in [
         r#"{"entry": {"node": "n2", "index": 2, "term": 2}}"#,
         r#"{"entry": {"node": "n2", "index": 2, "command": "put x 2"}}"#,
@@ -92,22 +79,22 @@ fn a_predicate_is_false_unless_every_field_matches() {
         r#"{"answered": {"client": "c9"}}"#,
         r#"{"answered": {"client": "n1"}}"#,
     ] {
-        assert!(!holds(&cluster, json), "{json}");
+        assert!(!cluster.holds(json), "{json}");
     }
     cluster.run("crash c1");
-    assert!(!holds(&cluster, r#"{"answered": {"client": "c1"}}"#), "a crashed client has no replies");
+    assert!(!cluster.holds(r#"{"answered": {"client": "c1"}}"#), "a crashed client has no replies");
 }
 
 #[test]
 fn an_isolated_leader_becomes_stale_when_a_successor_is_elected() {
     let mut cluster = Harness::of(5, 0);
     cluster.run("elect n1\nisolate n1");
-    assert!(holds(&cluster, r#"{"leader": {"node": "n1"}}"#), "there is no newer leader yet");
-    assert!(!holds(&cluster, r#"{"stale-leader": {}}"#));
+    assert!(cluster.holds(r#"{"leader": {"node": "n1"}}"#), "there is no newer leader yet");
+    assert!(!cluster.holds(r#"{"stale-leader": {}}"#));
     cluster.run("elect n2");
-    assert!(holds(&cluster, r#"{"leader": {"node": "n2", "followed-by": 3}}"#));
-    assert!(!holds(&cluster, r#"{"leader": {"node": "n1"}}"#));
-    assert!(holds(&cluster, r#"{"stale-leader": {"node": "n1"}}"#));
+    assert!(cluster.holds(r#"{"leader": {"node": "n2", "followed-by": 3}}"#));
+    assert!(!cluster.holds(r#"{"leader": {"node": "n1"}}"#));
+    assert!(cluster.holds(r#"{"stale-leader": {"node": "n1"}}"#));
 }
 
 #[test]
@@ -123,25 +110,27 @@ fn a_misspelled_predicate_is_rejected() {
 fn progress_counts_votes() {
     let mut cluster = Harness::of(5, 0);
     cluster.run("fire n3 election\ndeliver n3>n4 RequestVote#1\ndeliver n4>n3 Vote#1");
-    let progress = |json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let votes = Text::new("raft-votes-so-far").with("node", "n3").with("votes", 2_u32).with("needed", 3_u32);
-    assert_eq!(progress(r#"{"leader": {}}"#), Some(votes.clone()));
-    assert_eq!(progress(r#"{"all": [{"term-at-least": 1}, {"leader": {"term": 1}}]}"#), Some(votes));
-    assert_eq!(progress(r#"{"down": {"node": "n1"}}"#), None);
+    assert_eq!(cluster.progress(r#"{"leader": {}}"#), Some(votes.clone()));
+    assert_eq!(cluster.progress(r#"{"all": [{"term-at-least": 1}, {"leader": {"term": 1}}]}"#), Some(votes));
+    assert_eq!(cluster.progress(r#"{"down": {"node": "n1"}}"#), None);
     let down = Text::new("condition-down").with("down", 0_u32).with("needed", 2_u32);
-    assert_eq!(progress(r#"{"down-at-least": 2}"#), Some(down));
+    assert_eq!(cluster.progress(r#"{"down-at-least": 2}"#), Some(down));
 }
 
 #[test]
 fn progress_counts_followers_only_for_a_matching_leader() {
     let mut cluster = Harness::of(5, 0);
     cluster.run("isolate n4\nelect n2\nfire n2 heartbeat\nsettle");
-    let progress = |json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let followers = Text::new("raft-followers-so-far").with("leader", "n2").with("term", 1_u32);
     let followers = followers.with("followers", 3_u32).with("needed", 4_u32);
-    assert_eq!(progress(r#"{"leader": {"followed-by": 4}}"#), Some(followers));
+    assert_eq!(cluster.progress(r#"{"leader": {"followed-by": 4}}"#), Some(followers));
     let no_candidate = Some(Text::new("raft-no-candidate"));
-    assert_eq!(progress(r#"{"leader": {"node": "n3", "followed-by": 4}}"#), no_candidate, "n3 isn't the leader");
+    assert_eq!(
+        cluster.progress(r#"{"leader": {"node": "n3", "followed-by": 4}}"#),
+        no_candidate,
+        "n3 isn't the leader"
+    );
 }
 
 /// This is the state shown in the design mockup.
@@ -185,8 +174,7 @@ fn tallies_show_only_candidates_in_the_newest_term() {
 fn the_verdict_explains_why_there_is_no_leader() {
     let mut cluster = Harness::of(5, 0);
     cluster.run("elect n1\ncrash n1\nfire n3 election\ndeliver n3>n4 RequestVote#1\ndeliver n4>n3 Vote#1");
-    let verdicts = cluster.monitor().verdicts(cluster.world());
-    let (_, verdict) = verdicts.iter().find(|(property, _)| property.id == "live-leader").expect("the property exists");
+    let verdict = &cluster.verdict("live-leader");
     let past = Text::new("raft-leader-down").with("leader", "n1").with("term", 1_u32);
     let candidate = Text::new("raft-has-votes").with("node", "n3").with("votes", 2_u32).with("needed", 3_u32);
     let candidates = quorum_kernel::Arg::List(vec![candidate.into()]);
@@ -198,11 +186,7 @@ fn the_verdict_explains_why_there_is_no_leader() {
 /// An isolated server starts one election after another. That doesn't depose the leader that the others follow.
 #[test]
 fn a_leader_is_live_while_a_majority_can_follow_it() {
-    let live = |cluster: &Harness| {
-        let verdicts = cluster.monitor().verdicts(cluster.world());
-        let found = verdicts.into_iter().find(|(property, _)| property.id == "live-leader");
-        found.expect("the property exists").1
-    };
+    let live = |cluster: &Harness| cluster.verdict("live-leader");
     let leads = Text::new("raft-leads").with("leader", "n1").with("term", 1_u32);
     let mut cluster = Harness::of(5, 0);
     cluster.run("elect n1\nsettle\nisolate n5\nfire n5 election\nfire n5 election");

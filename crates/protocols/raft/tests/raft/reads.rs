@@ -1,7 +1,7 @@
 //! Reads that bypass the log. Section numbers refer to Ongaro's dissertation.
 
-use quorum_kernel::{NodeId, ProtocolCondition, Renaming, Spec};
-use quorum_raft::raft::{Config, DRIFT, Predicate, Raft, Reads, Role, State};
+use quorum_kernel::{NodeId, Renaming, Spec};
+use quorum_raft::raft::{Config, DRIFT, Raft, Reads, Role, State};
 use serde_json::json;
 
 use crate::raft::harness::{Harness, Queries};
@@ -18,12 +18,6 @@ fn correct(reads: Reads) -> Harness {
     with_leader(&format!("reads={}", reads as u32))
 }
 
-fn holds(cluster: &Harness, condition: serde_json::Value) -> bool {
-    serde_json::from_value::<Predicate>(condition)
-        .expect("the condition is valid")
-        .holds(cluster.world(), cluster.monitor())
-}
-
 /// n2 replaces n1 and commits `put x 2`. Then c2 asks n1.
 const REPLACED_LEADER: &str = "cut n1|n2\ncut n1|n3\nelect n2
     invoke c1 put x 2\ndrop-all\nfire c1 retry\nsettle
@@ -33,7 +27,7 @@ const REPLACED_LEADER: &str = "cut n1|n2\ncut n1|n3\nelect n2
 fn any_server_can_give_a_stale_answer() {
     let mut cluster = correct(Reads::AnyServer);
     cluster.run("invoke c2 get x\ndrop-all\nfire c2 retry\nsettle");
-    assert!(holds(&cluster, json!({"read": {"client": "c2", "value": null}})));
+    assert!(cluster.holds(json!({"read": {"client": "c2", "value": null}})));
     assert!(cluster.run("check").contains("linearizable BROKEN"));
     assert_eq!(cluster.violated, None, "this setting doesn't guarantee linearizability");
 }
@@ -43,7 +37,7 @@ fn reads_add_nothing_to_the_log() {
     for reads in [Reads::AnyServer, Reads::ReadIndex, Reads::Lease] {
         let mut cluster = correct(reads);
         cluster.run("invoke c2 get x\nsettle");
-        assert!(holds(&cluster, json!({"read": {"client": "c2", "value": "1"}})), "{reads:?}");
+        assert!(cluster.holds(json!({"read": {"client": "c2", "value": "1"}})), "{reads:?}");
         assert_eq!(cluster.log(1).last_index(), 2, "{reads:?}");
     }
 }
@@ -113,10 +107,10 @@ fn an_answer_to_a_round_from_an_earlier_term_does_not_confirm_a_read() {
 fn a_leader_answers_on_its_own_until_its_lease_expires() {
     let mut cluster = correct(Reads::Lease);
     cluster.run("cut n1|n2\ncut n1|n3\ninvoke c2 get x\nsettle");
-    assert!(holds(&cluster, json!({"lease": {"node": "n1"}})) && !holds(&cluster, json!({"lease": {"node": "n2"}})));
+    assert!(cluster.holds(json!({"lease": {"node": "n1"}})) && !cluster.holds(json!({"lease": {"node": "n2"}})));
     cluster.run("fire n1 lease\ninvoke c2 get x\nsettle");
     assert_eq!(cluster.replies, ["1"]);
-    assert!(!holds(&cluster, json!({"lease": {}})));
+    assert!(!cluster.holds(json!({"lease": {}})));
 }
 
 #[test]
@@ -135,7 +129,7 @@ fn a_follower_keeps_its_promise_even_after_a_restart() {
         let mut cluster = correct(Reads::Lease);
         cluster.run(restart);
         cluster.run("fire n1 lease\ncut n1|n2\nelect n2");
-        assert_eq!((cluster.term(3), cluster.is_leader(2)), (1, false));
+        assert_eq!((cluster.disk(3).term, cluster.is_leader(2)), (1, false));
         cluster.run("fire n3 promise\nelect n2");
         assert!(cluster.is_leader(2));
     }

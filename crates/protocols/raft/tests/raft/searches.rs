@@ -1,27 +1,23 @@
 //! Searches of small Raft clusters.
 
 use quorum_checker::{Limit, Limits, Outcome, Space, search_job::SearchResult};
-use quorum_kernel::{Budget, Choice, Fault, LabProtocol, NodeId, Property, Spec, Timing, Trace, World};
+use quorum_kernel::{Budget, Choice, Fault, LabProtocol, Timing, Trace};
 use quorum_raft::{Family, raft::Raft};
-use quorum_testing::{search::search, variants};
+use quorum_testing::{
+    search::{asking, complete, property, search, started},
+    variants,
+};
 
 /// The space of a Raft cluster, with one client if there are requests. It doesn't check any properties yet.
 pub fn space(servers: u8, mutant: Option<&str>, budget: Budget, requests: &[&str]) -> Space<Raft> {
     let clients = u8::from(!requests.is_empty());
     let choice = Choice { servers, clients, mutant: mutant.map(str::to_owned), ..Raft::default_choice() };
-    let mut world = World::new(Raft::configure(&choice).expect("a cluster"), Timing::Asynchronous);
-    world.start(&mut Trace::default());
-    let request = |text: &&str| (NodeId::client(1), text.parse().expect("a request"));
-    Space::new(world, budget).asking(requests.iter().map(request).collect())
+    asking(started(&choice, Timing::Asynchronous), budget, requests.iter().map(|request| format!("c1 {request}")))
 }
 
 const FIRES_2: Budget = Budget::NONE.with(Fault::Fire, 2);
 const FIRE_AND_CRASH: Budget = Budget::NONE.with(Fault::Fire, 1).with(Fault::Crash, 1);
 const FIRES_AND_CRASH: Budget = FIRES_2.with(Fault::Crash, 1);
-
-fn property(id: &str) -> &'static Property<Raft> {
-    Raft::properties().iter().find(|property| property.id == id).expect("a property of Raft")
-}
 
 #[test]
 fn correct_raft_has_no_violation_and_a_known_number_of_states() {
@@ -30,8 +26,7 @@ fn correct_raft_has_no_violation_and_a_known_number_of_states() {
         (2, FIRES_AND_CRASH, &[], 1_798, 14),
         (3, FIRE_AND_CRASH, &[], 4_703, 12),
     ] {
-        let (search, outcome) = search(space(servers, None, budget, requests).checking_all(), Limits::default(), 2);
-        assert!(matches!(outcome, Outcome::Complete), "{servers} servers: {outcome:?}");
+        let search = complete(space(servers, None, budget, requests).checking_all());
         assert_eq!((search.states(), search.depth()), (states, depth), "{servers} servers, {budget:?}");
     }
 }
@@ -98,8 +93,7 @@ fn properties_that_are_true_sometimes_are_reported() {
 #[test]
 fn once_faults_are_healed_a_leader_is_elected_from_every_state() {
     let live = property("live-leader");
-    let (_, outcome) = search(space(3, None, FIRE_AND_CRASH, &[]).checking(live), Limits::default(), 2);
-    assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+    complete(space(3, None, FIRE_AND_CRASH, &[]).checking(live));
     // Two actions aren't enough to elect a leader.
     let too_short = space(3, None, FIRE_AND_CRASH, &[]).checking(live).within(2);
     let (_, outcome) = search(too_short, Limits::default(), 2);

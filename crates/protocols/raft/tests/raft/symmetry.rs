@@ -10,7 +10,7 @@ use quorum_kernel::{
 
 use super::searches::space;
 use quorum_raft::raft::Raft;
-use quorum_testing::search::search;
+use quorum_testing::search::{complete, search};
 
 const FIRES_2: Budget = Budget::NONE.with(Fault::Fire, 2);
 const FIRE_AND_CRASH: Budget = Budget::NONE.with(Fault::Fire, 1).with(Fault::Crash, 1);
@@ -80,8 +80,7 @@ fn a_search_up_to_names_finds_one_state_of_each_orbit() {
 
 #[test]
 fn a_large_search_is_smaller_by_almost_the_number_of_renamings() {
-    let (search, outcome) = search(space(3, None, FIRES_2, &[]).checking_all().up_to_names(), Limits::default(), 2);
-    assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+    let search = complete(space(3, None, FIRES_2, &[]).checking_all().up_to_names());
     // Without symmetry, there are 108,097 states.
     assert_eq!((search.states(), search.depth()), (18_039, 20));
 }

@@ -1,15 +1,12 @@
 //! The variant that sends before it writes does that in two places, and its run in `violations/` only shows one.
 
+use quorum_testing::scripted::choice_of;
+
 use crate::raft::harness::Harness;
 
 /// Asserts that the script makes the variant violate `expected`, and that the correct protocol violates nothing.
 fn assert_exposes_bug(expected: &str, script: &str) {
-    let mut correct = Harness::of(3, 1);
-    correct.run_what_can(script);
-    assert_eq!(correct.violated, None, "the correct protocol violated a property\n{}", correct.logs());
-    let mut buggy = Harness::of_mutant(3, 1, "sends-before-write");
-    buggy.run_what_can(script);
-    assert_eq!(buggy.violated, Some(expected), "{}", buggy.logs());
+    Harness::assert_exposes_bug(&choice_of(3, 1, Some("sends-before-write"), &[]), expected, script);
 }
 
 /// n3 grants its vote to n1, crashes before the write, and then votes for n2.

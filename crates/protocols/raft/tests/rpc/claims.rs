@@ -1,20 +1,12 @@
 //! A test for each claim about at-most-once calls. Quotations are from Birrell and Nelson's paper.
 
-use quorum_kernel::Condition;
-use quorum_raft::rpc::Rpc;
-
 use crate::rpc::harness::Harness;
-
-fn holds(cluster: &Harness, json: &str) -> bool {
-    let condition: Condition<Rpc> = serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"));
-    condition.holds(cluster.world(), cluster.monitor())
-}
 
 /// Runs a script, then asserts the number of tickets sold and the number of requests answered.
 #[track_caller]
 fn expect(mut cluster: Harness, script: &str, sold: u32, answered: usize) -> Harness {
     cluster.run(script);
-    assert!(holds(&cluster, &format!(r#"{{"sold": {sold}}}"#)), "{}", cluster.logs());
+    assert!(cluster.holds(format!(r#"{{"sold": {sold}}}"#)), "{}", cluster.logs());
     assert_eq!(cluster.replies.len(), answered, "{:?}", cluster.replies);
     cluster
 }
@@ -77,7 +69,7 @@ fn a_client_makes_one_call_at_a_time() {
     let mut cluster = Harness::of(1, 1);
     cluster.run("invoke c1 buy\ninvoke c1 buy");
     assert_eq!(cluster.count_in_flight(), 1);
-    assert!(!holds(&cluster, r#"{"answered": {"client": "c1"}}"#));
+    assert!(!cluster.holds(r#"{"answered": {"client": "c1"}}"#));
     let cluster = expect(cluster, "settle", 2, 2);
-    assert!(holds(&cluster, r#"{"answered": {"client": "c1", "times": 2}}"#));
+    assert!(cluster.holds(r#"{"answered": {"client": "c1", "times": 2}}"#));
 }

@@ -1,6 +1,6 @@
 //! A cluster that runs scripts, and how its transcripts look.
 
-use quorum_kernel::{NodeId, Text, World};
+use quorum_kernel::World;
 use quorum_raft::rpc::{Reply, Rpc, Write};
 use quorum_testing::scripted::{self, Format};
 
@@ -13,10 +13,6 @@ impl Format for RpcFormat {
 
     fn written(write: &Write) -> String {
         format!("{write:?}")
-    }
-
-    fn noted(node: NodeId, note: &Text) -> String {
-        format!("{node} notes {note}")
     }
 
     fn replied(reply: &Reply) -> String {

@@ -2,6 +2,9 @@
 //! (`claims`), small searches (`searches`), and the tutorial (`tutorial`). `harness` sets up their clusters.
 
 mod claims;
-mod golden;
 mod harness;
 mod tutorial;
+
+quorum_testing::golden_tests! {
+    harness::RpcFormat, "rpc/testscripts", 7, "clients=2";
+}

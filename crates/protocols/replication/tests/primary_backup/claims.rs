@@ -1,6 +1,6 @@
 //! A test for each claim of van Renesse and Schneider's paper, and of the protocol's own description.
 
-use crate::primary_backup::harness::{broken, holds, run};
+use crate::primary_backup::harness::run;
 
 const WRITE: &str = "invoke c1 put x 1; settle";
 
@@ -42,8 +42,8 @@ fn a_request_is_executed_once_wherever_the_primary_crashes() {
 #[test]
 fn an_asynchronous_failover_can_lose_an_acknowledged_write() {
     let script = format!("cut n1>n2; {WRITE}; crash n1; fire n3 silence n1; settle");
-    assert!(broken(&run("3 asynchronous", &script)).contains(&"no-lost-writes"));
-    assert!(!broken(&run("3", &script)).contains(&"no-lost-writes"));
+    assert!(run("3 asynchronous", &script).false_properties().contains(&"no-lost-writes"));
+    assert!(!run("3", &script).false_properties().contains(&"no-lost-writes"));
 }
 
 /// §4: "Only a single server (the tail) is involved in processing a query".
@@ -63,7 +63,7 @@ fn a_read_does_not_see_a_write_that_has_not_reached_the_tail() {
 #[test]
 fn the_successor_of_a_failed_head_takes_over() {
     let mut cluster = run("4 chain", &format!("cut n1>n2; {WRITE}; crash n1; fire n4 silence n1; settle"));
-    assert!(holds(&cluster, r#"{"value": {"node": "n3", "key": "x", "value": null}}"#));
+    assert!(cluster.holds(r#"{"value": {"node": "n3", "key": "x", "value": null}}"#));
     cluster.run("fire c1 retry\nsettle");
     assert_eq!(cluster.replies, ["ok"]);
 }
@@ -84,9 +84,9 @@ fn a_write_finishes_without_a_retry_if_the_middle_or_the_tail_fails() {
 fn a_server_that_comes_back_becomes_the_tail() {
     let away = "crash n1; fire n4 silence n1; settle; invoke c1 put x 1; fire c1 retry; settle";
     let cluster = run("4 chain", &format!("{away}; restart n1; settle; invoke c2 get x; settle"));
-    assert!(holds(&cluster, r#"{"view": ["n2", "n3", "n1"]}"#));
+    assert!(cluster.holds(r#"{"view": ["n2", "n3", "n1"]}"#));
     assert_eq!(cluster.replies, ["ok", "1"]);
-    assert!(broken(&cluster).is_empty());
+    assert!(cluster.false_properties().is_empty());
 }
 
 /// §3 assumes fail-stop servers. A tail that's removed while it runs answers with old values, but not after a
@@ -94,7 +94,9 @@ fn a_server_that_comes_back_becomes_the_tail() {
 #[test]
 fn a_chain_needs_a_failure_detector_that_is_never_wrong() {
     let removed = format!("fire n3 silence n2; settle; {WRITE}");
-    assert!(broken(&run("3 chain", &format!("{removed}; invoke c2 get x; settle"))).contains(&"linearizable"));
+    assert!(
+        run("3 chain", &format!("{removed}; invoke c2 get x; settle")).false_properties().contains(&"linearizable")
+    );
     let cluster = run("3 chain", &format!("crash n2; {removed}; cut n2>n3; restart n2; invoke c2 get x; settle"));
     assert_eq!(cluster.replies, ["ok"]);
 }
@@ -105,7 +107,7 @@ fn a_joining_server_is_only_promoted_once_it_has_the_data() {
     for (link, primaries) in [("n1>n2", "[]"), ("c2>n1", r#"["n2"]"#)] {
         let cluster =
             run("3", &format!("{alone}; cut {link}; fire n2 heartbeat; settle; crash n1; fire n3 silence n1; settle"));
-        assert!(holds(&cluster, &format!(r#"{{"primaries": {primaries}}}"#)), "{}", cluster.logs());
+        assert!(cluster.holds(format!(r#"{{"primaries": {primaries}}}"#)), "{}", cluster.logs());
     }
 }
 
@@ -118,15 +120,15 @@ fn requests_are_answered_while_the_service_is_down() {
 fn without_a_service_a_cut_link_splits_the_brain() {
     let split = "cut n1>n2; cut n2>n1; fire n1 silence n2; fire n2 silence n1";
     let cluster = run("2 no-service", &format!("{split}; {WRITE}; cut c2>n1; invoke c2 get x; fire c2 retry; settle"));
-    assert!(holds(&cluster, r#"{"primaries": ["n1", "n2"]}"#));
-    assert_eq!(broken(&cluster), ["no-lost-writes", "linearizable", "servers-catch-up"]);
+    assert!(cluster.holds(r#"{"primaries": ["n1", "n2"]}"#));
+    assert_eq!(cluster.false_properties(), ["no-lost-writes", "linearizable", "servers-catch-up"]);
 }
 
 #[test]
 fn a_backup_that_has_lost_its_disk_gets_a_new_copy() {
     let cluster = run("3", &format!("{WRITE}; wipe n2; restart n2; invoke c1 put y 2; settle; fire n1 resend; settle"));
     assert_eq!(cluster.replies, ["ok", "ok"]);
-    assert!(holds(&cluster, r#"{"value": {"node": "n2", "key": "x", "value": "1"}}"#));
+    assert!(cluster.holds(r#"{"value": {"node": "n2", "key": "x", "value": "1"}}"#));
 }
 
 #[test]

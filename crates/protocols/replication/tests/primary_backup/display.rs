@@ -3,7 +3,7 @@
 use quorum_kernel::{Inspect, NodeId, inspect::Arrangement};
 use quorum_replication::primary_backup::PrimaryBackup;
 
-use crate::primary_backup::harness::{holds, run};
+use crate::primary_backup::harness::run;
 
 #[test]
 fn conditions_describe_the_cluster() {
@@ -21,7 +21,7 @@ fn conditions_describe_the_cluster() {
         (r#"{"read": {"client": "c1", "value": "1"}}"#, false),
         (r#"{"read": {"client": "c9", "value": null}}"#, false),
     ] {
-        assert_eq!(holds(&cluster, condition), expected, "{condition}");
+        assert_eq!(cluster.holds(condition), expected, "{condition}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! Clusters for the tests, and how transcripts show them.
 
-use quorum_kernel::{Condition, NodeId, Text, World};
+use quorum_kernel::World;
 use quorum_replication::primary_backup::{Answered, Entry, PrimaryBackup, Write};
 use quorum_testing::scripted::{self, Format};
 
@@ -21,10 +21,6 @@ impl Format for PrimaryBackupFormat {
             Write::View(view) => format!("{view:?}"),
             Write::Start => "Start".to_owned(),
         }
-    }
-
-    fn noted(node: NodeId, note: &Text) -> String {
-        format!("{node} notes {note}")
     }
 
     fn replied(reply: &Answered) -> String {
@@ -50,18 +46,5 @@ pub fn run(words: &str, script: &str) -> Harness {
         "no-service" => "view-service=0",
         arg => arg,
     });
-    let mut cluster = Harness::with(&format!("clients=2 {}", args.collect::<Vec<_>>().join(" ")));
-    cluster.run(script);
-    cluster
-}
-
-/// The properties that are false, whether the cluster guarantees them or not.
-pub fn broken(cluster: &Harness) -> Vec<&'static str> {
-    let verdicts = cluster.monitor().verdicts(cluster.world()).into_iter();
-    verdicts.filter(|(_, verdict)| !verdict.holds).map(|(property, _)| property.id).collect()
-}
-
-pub fn holds(cluster: &Harness, json: &str) -> bool {
-    let condition: Condition<PrimaryBackup> = serde_json::from_str(json).expect("a valid condition");
-    condition.holds(cluster.world(), cluster.monitor())
+    Harness::with(&format!("clients=2 {}", args.collect::<Vec<_>>().join(" "))).after(script)
 }

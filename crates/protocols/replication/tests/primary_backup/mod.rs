@@ -3,5 +3,8 @@
 
 mod claims;
 mod display;
-mod golden;
 mod harness;
+
+quorum_testing::golden_tests! {
+    harness::PrimaryBackupFormat, "primary_backup/testscripts", 6, "clients=2";
+}

@@ -4,10 +4,10 @@ use quorum_kernel::LabProtocol;
 use quorum_replication::quorum_store::QuorumStore;
 use quorum_testing::scripted::choice;
 
-use crate::quorum_store::harness::{Harness, broken, holds, run};
+use crate::quorum_store::harness::{Harness, run};
 
 fn has_converged(store: &Harness) -> bool {
-    holds(store, r#"{"converged": {}}"#)
+    store.holds(r#"{"converged": {}}"#)
 }
 
 /// §4.5: "Setting R and W such that R + W > N yields a quorum-like system." The write reaches the first W replicas, and
@@ -22,7 +22,7 @@ fn a_read_has_to_see_a_write_exactly_if_the_quorums_overlap() {
         let read = format!("{} invoke c2 get x via n5; settle", each("crash", 1..=5 - r));
         let store = run(&format!("servers=5 n=5 r={r} w={w}"), &(write + &read));
         assert_eq!(store.replies, ["ok", if r + w > 5 { "1" } else { "nothing" }], "R = {r}, W = {w}");
-        assert_eq!(broken(&store).contains(&"fresh-reads"), r + w <= 5);
+        assert_eq!(store.false_properties().contains(&"fresh-reads"), r + w <= 5);
         assert_eq!(store.violated, None, "fresh reads are only guaranteed if the quorums overlap");
     }
 }
@@ -31,7 +31,7 @@ fn a_read_has_to_see_a_write_exactly_if_the_quorums_overlap() {
 fn a_failed_write_can_still_be_read() {
     let store = run("w=3", "crash n3; invoke c1 put x 1; settle; fire n1 timeout c1; settle; invoke c2 get x; settle");
     assert_eq!(store.replies, ["failed", "1"]);
-    assert_eq!(broken(&store), ["converges"]);
+    assert_eq!(store.false_properties(), ["converges"]);
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn a_later_read_can_return_an_older_value_even_with_read_repair() {
         drop n1>n2 Repair#1; crash n1; invoke c2 get x; settle",
     );
     assert_eq!(store.replies, ["1", "nothing"]);
-    assert_eq!(broken(&store), ["linearizable", "converges"]);
+    assert_eq!(store.false_properties(), ["linearizable", "converges"]);
 }
 
 const CONFLICT: &str = "invoke c1 put x 1; invoke c2 put x 2; settle; invoke c1 get x; settle";
@@ -54,7 +54,7 @@ const CONFLICT: &str = "invoke c1 put x 1; invoke c2 put x 2; settle; invoke c1 
 fn concurrent_writes_are_siblings_until_a_client_replaces_them() {
     let store = run("", &format!("{CONFLICT}; invoke c1 put x 3; settle; invoke c2 get x; settle"));
     assert_eq!(store.replies, ["ok", "ok", "1|2", "ok", "3"]);
-    assert_eq!(broken(&store), ["linearizable"]);
+    assert_eq!(store.false_properties(), ["linearizable"]);
 }
 
 /// With one counter per server, the second write would look newer than the first.
@@ -75,7 +75,7 @@ fn a_client_keeps_its_context_in_a_crash() {
 fn last_write_wins_loses_one_of_two_concurrent_writes() {
     let store = run("siblings=0", CONFLICT);
     assert_eq!(store.replies, ["ok", "ok", "2"]);
-    assert_eq!(broken(&store), ["no-lost-writes"]);
+    assert_eq!(store.false_properties(), ["no-lost-writes"]);
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn last_write_wins_is_a_register_if_each_coordinator_has_seen_the_previous_write
             format!("invoke {first} put x 2; settle; invoke {second} put x 1; settle; invoke {first} get x; settle");
         let store = run("siblings=0 r=1 w=1", &script);
         assert_eq!(store.replies, ["ok", "ok", "1"]);
-        assert!(broken(&store).is_empty());
+        assert!(store.false_properties().is_empty());
     }
 }
 
@@ -94,7 +94,7 @@ fn last_write_wins_can_lose_a_later_write_if_its_coordinator_is_behind() {
     let script = "crash n1; invoke c2 put x 1; settle; restart n1; invoke c1 put x 2; settle; invoke c1 get x; settle";
     let store = run("siblings=0", script);
     assert_eq!(store.replies, ["ok", "ok", "1"]);
-    assert_eq!(broken(&store), ["no-lost-writes", "linearizable"]);
+    assert_eq!(store.false_properties(), ["no-lost-writes", "linearizable"]);
 }
 
 /// The restarted coordinator gives the duplicate a higher timestamp, and no other replica has that version yet.
@@ -143,7 +143,7 @@ fn a_sloppy_quorum_can_miss_a_finished_write() {
     let script = format!("{TWO_REPLICAS_DOWN}; restart n2; restart n3; crash n1; invoke c2 get x; settle");
     let store = run("servers=5 sloppy=1", &script);
     assert_eq!(store.replies, ["ok", "nothing"]);
-    assert!(broken(&store).contains(&"fresh-reads") && store.violated.is_none());
+    assert!(store.false_properties().contains(&"fresh-reads") && store.violated.is_none());
 }
 
 /// §4.6: "Upon detecting that A has recovered, D will attempt to deliver the replica to A."
@@ -154,10 +154,10 @@ fn a_substitute_keeps_a_write_until_the_replica_has_it() {
         "crash n3; invoke c1 put x 1; settle; fire n1 timeout c1; settle; fire n4 handoff; settle; crash n4
          restart n4",
     );
-    assert!(holds(&store, r#"{"hint": {"node": "n4", "replica": "n3"}}"#));
-    assert!(!holds(&store, r#"{"hint": {"replica": "n2"}}"#));
+    assert!(store.holds(r#"{"hint": {"node": "n4", "replica": "n3"}}"#));
+    assert!(!store.holds(r#"{"hint": {"replica": "n2"}}"#));
     store.run("restart n3\nfire n4 handoff\nsettle");
-    assert!(has_converged(&store) && !holds(&store, r#"{"hint": {}}"#));
+    assert!(has_converged(&store) && !store.holds(r#"{"hint": {}}"#));
 }
 
 #[test]
@@ -168,7 +168,7 @@ fn a_late_confirmation_does_not_delete_a_newer_hint() {
         fire n2 handoff; deliver n2>n1 Handoff#1
         invoke c2 put x 2; deliver c2>n2 Request#2; drop n2>n1 Write#2; fire n2 timeout c2; settle",
     );
-    assert!(holds(&store, r#"{"value": {"node": "n2", "key": "x", "value": "2"}}"#));
+    assert!(store.holds(r#"{"value": {"node": "n2", "key": "x", "value": "2"}}"#));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Sets up clusters for tests, and asks about their state.
 
-use quorum_kernel::{Condition, Inspect, NodeId, Text, World, inspect::fields};
+use quorum_kernel::{Inspect, NodeId, Text, World, inspect::fields};
 use quorum_replication::quorum_store::{QuorumStore, Reply, Write};
 use quorum_testing::scripted::{
     self, Format,
@@ -37,28 +37,9 @@ impl Format for QuorumStoreFormat {
     }
 }
 
-/// Creates a cluster with three servers and two clients. `args` can change settings, and name a buggy variant:
+/// Runs a script in a cluster with three servers and two clients. `args` can change settings, and name a buggy variant:
 /// `servers=5 sloppy=1 drops-hint`.
-pub fn new_cluster(args: &str) -> Harness {
-    Harness::with(&format!("servers=3 {args}"))
-}
-
-/// Runs a script in a new cluster.
 #[track_caller]
 pub fn run(args: &str, script: &str) -> Harness {
-    let mut store = new_cluster(args);
-    store.run(script);
-    store
-}
-
-pub fn holds(store: &Harness, json: &str) -> bool {
-    let condition: Condition<QuorumStore> =
-        serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"));
-    condition.holds(store.world(), store.monitor())
-}
-
-/// The properties that are false, whether they're guaranteed or not.
-pub fn broken(store: &Harness) -> Vec<&'static str> {
-    let verdicts = store.monitor().verdicts(store.world()).into_iter();
-    verdicts.filter(|(_, verdict)| !verdict.holds).map(|(property, _)| property.id).collect()
+    Harness::with(&format!("servers=3 {args}")).after(script)
 }

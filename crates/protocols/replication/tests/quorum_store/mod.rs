@@ -2,6 +2,9 @@
 //! variants (`variants`), and conditions for lessons (`predicates`). `harness` sets up their clusters.
 
 mod claims;
-mod golden;
 mod harness;
 mod predicates;
+
+quorum_testing::golden_tests! {
+    harness::QuorumStoreFormat, "quorum_store/testscripts", 5, "servers=3";
+}

@@ -4,16 +4,16 @@ use quorum_kernel::{Inspect, NodeId, inspect::VoteState};
 use quorum_replication::quorum_store::{QuorumStore, Request};
 use quorum_testing::scripted::transcript::plain;
 
-use crate::quorum_store::harness::{holds, run};
+use crate::quorum_store::harness::run;
 
 #[test]
 fn value_is_about_one_server_and_one_key() {
     let store = run("", "crash n3; invoke c1 put x 1; invoke c1 put y 2; settle; crash n1");
-    assert!(holds(&store, r#"{"value": {"node": "n1", "key": "x", "value": "1"}}"#));
-    assert!(holds(&store, r#"{"value": {"node": "n2", "key": "y", "value": "2"}}"#));
-    assert!(holds(&store, r#"{"value": {"node": "n3", "key": "x", "value": null}}"#));
-    assert!(!holds(&store, r#"{"value": {"node": "n2", "key": "x", "value": "2"}}"#));
-    assert!(!holds(&store, r#"{"value": {"node": "n9", "key": "x"}}"#));
+    assert!(store.holds(r#"{"value": {"node": "n1", "key": "x", "value": "1"}}"#));
+    assert!(store.holds(r#"{"value": {"node": "n2", "key": "y", "value": "2"}}"#));
+    assert!(store.holds(r#"{"value": {"node": "n3", "key": "x", "value": null}}"#));
+    assert!(!store.holds(r#"{"value": {"node": "n2", "key": "x", "value": "2"}}"#));
+    assert!(!store.holds(r#"{"value": {"node": "n9", "key": "x"}}"#));
 }
 
 #[test]
@@ -21,7 +21,7 @@ fn read_is_about_the_last_read() {
     let (nothing, one) = (r#"{"read": {"client": "c1"}}"#, r#"{"read": {"client": "c1", "key": "x", "value": "1"}}"#);
     let after = |script| {
         let store = run("", script);
-        [nothing, one, r#"{"failed": {"client": "c1"}}"#].map(|condition| holds(&store, condition))
+        [nothing, one, r#"{"failed": {"client": "c1"}}"#].map(|condition| store.holds(condition))
     };
     assert_eq!(after("invoke c1 get x"), [false, false, false]);
     assert_eq!(after("invoke c1 get x; invoke c1 put x 1; settle"), [true, false, false]);

@@ -11,6 +11,12 @@ pub fn choice<P: LabProtocol>(args: &str) -> Choice {
     changed(P::default_choice(), args)
 }
 
+/// A cluster with exactly these settings.
+pub fn choice_of(servers: u8, clients: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Choice {
+    let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
+    Choice { servers, clients, mutant: mutant.map(str::to_owned), options, program: None }
+}
+
 pub(crate) fn changed(mut choice: Choice, args: &str) -> Choice {
     for arg in args.split_whitespace() {
         let implied_key = if arg.parse::<u8>().is_ok() { "servers" } else { "mutant" };

@@ -1,10 +1,10 @@
 //! A scripted cluster: it performs actions on a [`Run`], and returns a transcript of their effects.
 
-use std::error::Error;
+use std::{error::Error, fmt::Display};
 
 use quorum_kernel::{
-    Action, ActionKind, BadChoice, Choice, Inspect, LabProtocol, LossReason, Mode, Monitor, NodeId, Protocol, Status,
-    Step, Trace, TraceEvent, World,
+    Action, ActionKind, BadChoice, Choice, Condition, Inspect, LabProtocol, LossReason, Mode, Monitor, NodeId,
+    Protocol, Status, Step, Text, Trace, TraceEvent, Verdict, World,
 };
 use quorum_sim::{FlightName, LabeledAction, MessageStatus, Micros, Origin, Run, Scenario};
 
@@ -26,11 +26,20 @@ pub trait Format: Sized {
     type Protocol: LabProtocol;
 
     /// Formats a disk write for the transcript.
-    fn written(write: &<Self::Protocol as Protocol>::Write) -> String;
+    fn written(write: &<Self::Protocol as Protocol>::Write) -> String {
+        compact(serde_json::to_string(write))
+    }
+
     /// Formats a note for the transcript.
-    fn noted(node: NodeId, note: &<Self::Protocol as Protocol>::Note) -> String;
+    fn noted(node: NodeId, note: &<Self::Protocol as Protocol>::Note) -> String {
+        format!("{node} notes {}", Self::Protocol::describe_note(note))
+    }
+
     /// Formats a reply to a client for the transcript.
-    fn replied(reply: &<Self::Protocol as Protocol>::Reply) -> String;
+    fn replied(reply: &<Self::Protocol as Protocol>::Reply) -> String {
+        compact(serde_json::to_string(reply))
+    }
+
     /// Summarizes each server in one line, for the `logs` command and for failure messages.
     fn logs(world: &World<Self::Protocol>) -> String;
 
@@ -85,6 +94,36 @@ impl<P: LabProtocol, F: Format<Protocol = P>> Harness<F> {
     }
 
     // Scripts.
+
+    /// This cluster after it has [run](Self::run) a script.
+    #[must_use]
+    #[track_caller]
+    pub fn after(mut self, script: &str) -> Self {
+        self.run(script);
+        self
+    }
+
+    /// Asserts that a condition is false after the script `before`, and true after `run` follows it.
+    #[track_caller]
+    pub fn becomes_true(mut self, before: &str, json: &str, run: &str) {
+        self.run(before);
+        assert!(!self.holds(json), "{json} before");
+        self.run(run);
+        assert!(self.holds(json), "{json} after\n{}", self.logs());
+    }
+
+    /// Asserts that a script makes the variant in `choice` violate `expected`, and that the correct protocol violates
+    /// nothing. Returns the variant's cluster.
+    #[track_caller]
+    pub fn assert_exposes_bug(choice: &Choice, expected: &str, script: &str) -> Self {
+        let mut correct = Self::chosen(&Choice { mutant: None, ..choice.clone() });
+        correct.run_what_can(script);
+        assert_eq!(correct.violated, None, "the correct protocol violated a property\n{}", correct.logs());
+        let mut buggy = Self::chosen(choice);
+        buggy.run_what_can(script);
+        assert_eq!(buggy.violated, Some(expected), "{:?}\n{}", choice.mutant, buggy.logs());
+        buggy
+    }
 
     /// Runs a script and returns the transcript. Panics if a command fails.
     #[track_caller]
@@ -256,6 +295,33 @@ impl<P: LabProtocol, F: Format<Protocol = P>> Harness<F> {
         self.run.monitor()
     }
 
+    /// A server's disk.
+    pub fn disk(&self, number: u8) -> &P::Disk {
+        self.world().node(NodeId::server(number)).disk
+    }
+
+    /// Whether a lesson's condition is true.
+    pub fn holds(&self, json: impl Display) -> bool {
+        condition::<P>(&json.to_string()).holds(self.world(), self.monitor())
+    }
+
+    /// How close a lesson's condition is to being true.
+    pub fn progress(&self, json: &str) -> Option<Text> {
+        condition::<P>(json).progress(self.world(), self.monitor())
+    }
+
+    /// A property's verdict now, whether or not the cluster guarantees it.
+    pub fn verdict(&self, id: &str) -> Verdict {
+        let mut verdicts = self.monitor().verdicts(self.world()).into_iter();
+        verdicts.find(|(property, _)| property.id == id).expect("the property exists").1
+    }
+
+    /// The properties that are false now, whether or not the cluster guarantees them.
+    pub fn false_properties(&self) -> Vec<&'static str> {
+        let verdicts = self.monitor().verdicts(self.world()).into_iter();
+        verdicts.filter(|(_, verdict)| !verdict.holds).map(|(property, _)| property.id).collect()
+    }
+
     /// The messages of one kind that are in flight on a link, oldest first.
     pub fn in_flight(&self, link: &str, kind: &str) -> Vec<P::Message> {
         let first = FlightName::parse::<P>(link, &format!("{kind}#1")).expect("the link and the kind are valid");
@@ -364,6 +430,14 @@ impl<P: LabProtocol, F: Format<Protocol = P>> Harness<F> {
             TraceEvent::Closed { from, to } => format!("  the connection {from}>{to} closes"),
         }
     }
+}
+
+fn compact(json: serde_json::Result<String>) -> String {
+    json.expect("it's plain data").replace('"', "")
+}
+
+fn condition<P: LabProtocol>(json: &str) -> Condition<P> {
+    serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
 }
 
 fn commands(script: &str) -> impl Iterator<Item = &str> {

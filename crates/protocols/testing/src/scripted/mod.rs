@@ -32,6 +32,6 @@ mod standard_format;
 pub mod transcript;
 
 pub(crate) use cluster::changed;
-pub use cluster::choice;
+pub use cluster::{choice, choice_of};
 pub use harness::{Format, Harness, Result, SETTLE_EVENTS_MAX};
 pub use standard_format::StandardFormat;

@@ -2,31 +2,15 @@
 
 use std::marker::PhantomData;
 
-use quorum_kernel::{LabProtocol, NodeId, NodeRef, World};
+use quorum_kernel::{LabProtocol, NodeRef, World};
 
 use super::Format;
 
 /// Notes are their texts' IDs, and `logs` lists each node's [facts](quorum_kernel::Inspect::FACTS).
 pub struct StandardFormat<P>(PhantomData<P>);
 
-fn compact(json: serde_json::Result<String>) -> String {
-    json.expect("it's plain data").replace('"', "")
-}
-
 impl<P: LabProtocol> Format for StandardFormat<P> {
     type Protocol = P;
-
-    fn written(write: &P::Write) -> String {
-        compact(serde_json::to_string(write))
-    }
-
-    fn noted(node: NodeId, note: &P::Note) -> String {
-        format!("{node} notes {}", P::describe_note(note))
-    }
-
-    fn replied(reply: &P::Reply) -> String {
-        compact(serde_json::to_string(reply))
-    }
 
     /// A fact that needs a key gets `x`.
     fn logs(world: &World<P>) -> String {

@@ -98,7 +98,6 @@ impl Format for ZabFormat {
 /// Looks up the cluster's state for assertions.
 pub trait Queries {
     fn server(&self, number: u8) -> &Server;
-    fn disk(&self, number: u8) -> &Disk;
     /// Whether a server considers itself the primary.
     fn is_primary(&self, number: u8) -> bool;
     /// A server's role and phase, such as `Following Broadcast`.
@@ -116,10 +115,6 @@ impl Queries for Harness {
             Some(State::Server(server)) => server,
             _ => panic!("n{number} is down"),
         }
-    }
-
-    fn disk(&self, number: u8) -> &Disk {
-        self.world().node(NodeId::server(number)).disk
     }
 
     fn is_primary(&self, number: u8) -> bool {

@@ -3,9 +3,12 @@
 //! sets up their clusters.
 
 mod claims;
-mod golden;
 mod harness;
 mod history;
 mod predicates;
 mod variants;
 mod walks;
+
+quorum_testing::golden_tests! {
+    harness::ZabFormat, "zab/testscripts", 20, "servers=3 clients=0";
+}

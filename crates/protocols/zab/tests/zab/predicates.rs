@@ -5,21 +5,8 @@ use quorum_zab::zab::Zab;
 
 use crate::zab::harness::Harness;
 
-fn predicate(json: &str) -> Condition<Zab> {
-    serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
-}
-
-fn holds(cluster: &Harness, json: &str) -> bool {
-    predicate(json).holds(cluster.world(), cluster.monitor())
-}
-
-/// Asserts that the predicate is false after the script `before`, and true after `run` follows it.
 fn becomes_true(before: &str, json: &str, run: &str) {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(before);
-    assert!(!holds(&cluster, json), "{json} before");
-    cluster.run(run);
-    assert!(holds(&cluster, json), "{json} after\n{}", cluster.logs());
+    Harness::of(3, 1).becomes_true(before, json, run);
 }
 
 #[test]
@@ -61,7 +48,7 @@ fn a_predicate_about_an_invalid_node_is_false() {
         r#"{"answered": {"client": "c9"}}"#,
         r#"{"isolated": {"node": "c1"}}"#,
     ] {
-        assert!(!holds(&cluster, json), "{json}");
+        assert!(!cluster.holds(json), "{json}");
     }
     assert!(serde_json::from_str::<Condition<Zab>>(r#"{"delivered": {"zxid": "1"}}"#).is_err());
 }
@@ -77,9 +64,7 @@ fn the_legend_has_no_duplicates() {
 #[test]
 fn goals_report_progress_and_tallies_follow_the_phases() {
     let mut cluster = Harness::of(3, 1);
-    let progress = |cluster: &Harness, json: &str| {
-        predicate(json).progress(cluster.world(), cluster.monitor()).map(|text| text.id)
-    };
+    let progress = |cluster: &Harness, json: &str| cluster.progress(json).map(|text| text.id);
     let title = |cluster: &Harness| Zab::tallies(cluster.world()).first().map(|tally| tally.title.id.clone());
     let mut seen = vec![title(&cluster)];
     assert_eq!(progress(&cluster, r#"{"primary": {}}"#).as_deref(), Some("zab-nobody-elected"));

@@ -7,8 +7,7 @@ use super::harness::{Cluster, ensemble, events};
 
 /// Runs a script in a correct cluster, which has to stay safe, and returns its replies.
 fn replies(script: &str) -> Vec<String> {
-    let mut cluster = ensemble("");
-    cluster.run(script);
+    let cluster = ensemble("").after(script);
     assert_eq!(cluster.violated, None);
     cluster.replies
 }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use quorum_kernel::{Inspect, ProtocolCondition};
-use quorum_zab::zookeeper::{Predicate, ZooKeeper};
+use quorum_kernel::Inspect;
+use quorum_zab::zookeeper::ZooKeeper;
 
 use super::harness::{Cluster, ensemble};
 
@@ -30,10 +30,9 @@ fn each_condition_becomes_true_with_its_step() {
         ),
         ("ask c1 lock", r#"{"holds": {"client": "c1"}}"#),
     ] {
-        let predicate: Predicate = serde_json::from_str(json).expect("a condition");
-        assert!(!predicate.holds(cluster.world(), cluster.monitor()), "{json} is true too early");
+        assert!(!cluster.holds(json), "{json} is true too early");
         cluster.run(script);
-        assert!(predicate.holds(cluster.world(), cluster.monitor()), "{json} is false");
+        assert!(cluster.holds(json), "{json} is false");
     }
 }
 
