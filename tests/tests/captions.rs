@@ -5,14 +5,12 @@ use quorum_protocols::{
     IDS, Visitor, orchestrator::Orchestrator, raft::Raft, redis::Redlock, sharding::Sharding, spanner::Spanner,
     three_phase_commit::ThreePhaseCommit, visit,
 };
-use quorum_scene::{Caption, Command, LessonSource, Scenario, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Caption, Command, Scenario, i18n::say};
 use quorum_tests::Ask;
 
 /// Sends `requests` from the first client, runs up to `events` events, and returns the captions.
 fn captions(scenario: Scenario, requests: &[&str], events: usize) -> Vec<Caption> {
-    let mut lab: Engine = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(scenario))).expect("a good setup");
+    let (mut lab, _) = crate::cluster(scenario);
     let act = |request: &&str| Command::Act { label: format!("invoke c1 {request}") };
     let mut captions: Vec<_> =
         requests.iter().map(act).map(|act| lab.ask(act).expect("a sample request is valid").caption).collect();
@@ -54,8 +52,7 @@ fn a_round_of_votes_is_one_beat() {
 
 #[test]
 fn the_event_list_repeats_the_captions() {
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(Scenario::of::<Raft>(42)))).expect("a good setup");
+    let (mut lab, _) = crate::cluster(Scenario::of::<Raft>(42));
     let leads: Vec<_> = (0..30).map(|_| lab.ask(Command::Forward).expect("an event").caption.lead).collect();
     let listed = lab.ask(Command::Seek { event: 25 }).expect("it has happened").events;
     assert_eq!(listed.into_iter().map(|event| event.headline.to_vec()).collect::<Vec<_>>(), leads);
@@ -99,8 +96,7 @@ fn playback_does_not_pause_for_routine_notes() {
 
 #[test]
 fn a_crash_in_the_middle_of_a_step_names_the_node_and_what_it_was_handling() {
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(Scenario::of::<Raft>(42)))).expect("a good setup");
+    let (mut lab, _) = crate::cluster(Scenario::of::<Raft>(42));
     let mut act = |label: &str| lab.ask(Command::Act { label: label.to_owned() }).expect(label).happened.remove(0);
     act("fire n1 election");
     let message = say(&act("crash after 0 of deliver n1>n2 RequestVote#1"));
@@ -111,8 +107,7 @@ fn a_crash_in_the_middle_of_a_step_names_the_node_and_what_it_was_handling() {
 
 #[test]
 fn a_refusal_is_called_a_refusal() {
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(Scenario::of::<Raft>(42)))).expect("a good setup");
+    let (mut lab, _) = crate::cluster(Scenario::of::<Raft>(42));
     let labels = ["fire n1 election", "fire n2 election", "deliver n1>n2 RequestVote#1", "deliver n2>n1 Vote#1"];
     let [.., last] = labels.map(|label| lab.ask(Command::Act { label: label.to_owned() }).expect(label).caption);
     assert_eq!(say(&last.lead[0]), "“Vote, refused” from n2 reached n1.");
@@ -120,11 +115,8 @@ fn a_refusal_is_called_a_refusal() {
 
 #[test]
 fn keys_that_expire_together_are_one_beat() {
-    let mut lab = quorum_tests::engine();
-    let mut scene = lab.ask(Command::Open(Box::new(Scenario::of::<Redlock>(1)))).expect("a good setup");
-    for label in ["invoke c1 increment", "pause c1"] {
-        scene = lab.ask(Command::Act { label: label.to_owned() }).expect(label);
-    }
+    let (mut lab, _) = crate::cluster(Scenario::of::<Redlock>(1));
+    let mut scene = crate::act_all(&mut lab, &["invoke c1 increment", "pause c1"]);
     let mut beats = Vec::new();
     while scene.clock.next_us.is_some() {
         scene = lab.ask(Command::Forward).expect("an event");
@@ -135,9 +127,7 @@ fn keys_that_expire_together_are_one_beat() {
 
 #[test]
 fn keys_move_on_the_stage_when_their_copies_arrive() {
-    let json = include_str!("../../lessons/editions/1/modulo-vs-ring.json");
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::OpenLesson(LessonSource::new("modulo-vs-ring", json))).expect("it opens");
+    let (mut lab, _) = crate::lessons::traces::open_folder("editions/1/modulo-vs-ring");
     for command in [Command::StartAt { index: 1 }, Command::Choose { answer: "most".to_owned() }] {
         lab.ask(command).expect("the step opens");
     }
@@ -157,8 +147,7 @@ fn keys_move_on_the_stage_when_their_copies_arrive() {
 
 #[test]
 fn a_caption_only_names_two_sides_if_exactly_the_links_between_them_are_cut() {
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(Scenario { servers: 3, ..Scenario::of::<Raft>(42) }))).expect("a good setup");
+    let (mut lab, _) = crate::cluster(Scenario { servers: 3, ..Scenario::of::<Raft>(42) });
     let mut caption =
         |label: &str| caption_text(&lab.ask(Command::Act { label: label.to_owned() }).expect("it's possible").caption);
     for label in ["cut n1|n2", "cut n1>n3"] {
@@ -174,8 +163,7 @@ fn why_says_that_the_last_vote_made_a_majority() {
     let scenario = Scenario { clients: 0, ..Scenario::of::<Raft>(42) };
     let wins =
         captions(scenario.clone(), &[], 40).iter().position(|caption| caption_text(caption).contains("becomes leader"));
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(scenario))).expect("a good setup");
+    let (mut lab, _) = crate::cluster(scenario);
     lab.ask(Command::Advance { to_us: 1_000_000 }).expect("time passes");
     let event = u32::try_from(wins.expect("a server wins") + 1).expect("it's early");
     let words = say(&lab.ask(Command::Why { event }).expect("it has happened").why.expect("an answer").words);

@@ -1,13 +1,9 @@
 //! Comparison runs follow the lesson's run through every action and every undo.
 
-use std::{fs, path::Path};
-
-use quorum_scene::{Command, LessonSource, ManualAction, NodeStatus, Scenario, Scene};
+use quorum_scene::{Command, ManualAction, NodeStatus, Scenario, Scene};
 use quorum_scene_engine::Engine;
 
-fn ask(lab: &mut Engine, command: Command) -> Scene {
-    lab.handle(command).expect("it is possible").into_scene().expect("a scene")
-}
+use crate::ask;
 
 /// A lesson's run and its comparison runs.
 struct ComparedRuns {
@@ -17,14 +13,9 @@ struct ComparedRuns {
 
 impl ComparedRuns {
     fn open() -> Self {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons/editions/1/consensus-compared.json");
-        let json = fs::read_to_string(path).expect("the lesson");
-        let mut lead = quorum_tests::engine();
-        let lesson = LessonSource::new("consensus-compared", json);
-        let scene = ask(&mut lead, Command::OpenLesson(lesson));
+        let (lead, scene) = crate::lessons::traces::open_folder("editions/1/consensus-compared");
         let open = |scenario: Scenario| {
-            let mut lab = quorum_tests::engine();
-            let scene = ask(&mut lab, Command::OpenComparison(Box::new(scenario.clone())));
+            let (lab, scene) = crate::start(Command::OpenComparison(Box::new(scenario.clone())));
             assert_eq!(*scene.scenario, scenario, "this is how the page knows that the run is open");
             assert_eq!(scene.black_box, None, "only the lesson's run is saved if the page crashes");
             (scenario, lab)
@@ -50,8 +41,7 @@ impl ComparedRuns {
             assert_eq!(scene.clock.now_us, lead.clock.now_us, "{protocol}");
             assert_eq!(servers_down(&scene), down, "{protocol}");
             assert_eq!(scene.black_box, None, "{protocol}");
-            let mut fresh = quorum_tests::engine();
-            ask(&mut fresh, Command::OpenComparison(Box::new(scenario.clone())));
+            let (mut fresh, _) = crate::start(Command::OpenComparison(Box::new(scenario.clone())));
             assert_eq!(scene.digest, ask(&mut fresh, follow(&manual_actions)).digest, "{protocol}, {manual_actions:?}");
         }
         lead

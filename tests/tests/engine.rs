@@ -6,16 +6,10 @@ use quorum_scene::{Change, Command, Fate, LessonSource, NodeStatus, Scenario, Sc
 use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
 
-use crate::act;
+use crate::{act, saving::open};
 
 fn setup(seed: u64) -> Scenario {
     Scenario { clients: 1, ..Scenario::of::<Raft>(seed) }
-}
-
-fn open(seed: u64) -> (Engine, Scene) {
-    let mut lab = quorum_tests::engine();
-    let scene = lab.ask(Command::Open(Box::new(setup(seed)))).expect("a good setup");
-    (lab, scene)
 }
 
 /// Steps forward until the condition is true.
@@ -105,10 +99,7 @@ fn a_message_that_cannot_arrive_shows_why_before_it_is_lost() {
 #[test]
 fn stepping_back_shows_the_same_scenes_again() {
     let (mut lab, _) = open(3);
-    let mut scenes = Vec::new();
-    for _ in 0..60 {
-        scenes.push(lab.ask(Command::Forward).expect("something is due"));
-    }
+    let scenes = Vec::from_iter((0..60).map(|_| lab.ask(Command::Forward).expect("something is due")));
     for scene in scenes.iter().rev().skip(1) {
         let back = lab.ask(Command::Back).expect("not at the start");
         assert_eq!((&back.digest, &back.nodes, &back.happened), (&scene.digest, &scene.nodes, &scene.happened));
@@ -185,26 +176,9 @@ fn a_rejected_action_gets_an_error_and_changes_nothing() {
 #[test]
 fn every_text_in_a_long_faulty_run_is_in_the_catalog() {
     let (mut lab, _) = open(5);
-    let labels = [
-        "invoke c1 put x 1",
-        "crash n1",
-        "isolate n2",
-        "pause n3",
-        "invoke c1 get x",
-        "restart n1",
-        "rejoin n2",
-        "resume n3",
-        "wipe n4",
-        "restart n4",
-        "cut n1>n5",
-        "heal n1>n5",
-        "clock n1 +20ms",
-        "crash n5",
-        "crash n4",
-        "crash n3",
-    ];
+    let labels = crate::explanations::FAULTS.into_iter().chain(["crash n5", "crash n4", "crash n3"]);
     let mut output = String::new();
-    for (label, wait) in labels.iter().zip((1..).map(|i| i * 190_000)) {
+    for label in labels {
         lab.ask(Command::Inspect { node: "n1".parse().ok() }).expect("a member");
         for _ in 0..80 {
             let scene = lab.ask(Command::Forward).expect("something is due");
@@ -225,7 +199,7 @@ fn every_text_in_a_long_faulty_run_is_in_the_catalog() {
                 output.push('\n');
             }
         }
-        let _may_be_refused = (lab.ask(act(label)), wait);
+        let _may_be_refused = lab.ask(act(label));
     }
     let missing = output.lines().find(|line| line.contains('⟦'));
     assert_eq!(missing, None);
@@ -307,8 +281,7 @@ fn the_cost_of_a_call_comes_from_the_open_run() {
             {{ "watch": {{ "id": "five", "cluster": {{ "servers": 5 }}, "start": {start}, "until": {{ "term-at-least": 9 }} }} }}
           ] }}"#
     );
-    let mut lab = quorum_tests::engine();
-    let three = lab.ask(Command::OpenLesson(LessonSource::new("tiny", json))).expect("a good lesson");
+    let (mut lab, three) = crate::start(Command::OpenLesson(LessonSource::new("tiny", json)));
     let five = lab.ask(Command::Step { index: 1 }).expect("a step");
     let messages = |scene: &Scene| -> u32 {
         let call = scene.meters.call.as_ref().expect("a client was answered");

@@ -10,23 +10,10 @@ use crate::act;
 
 /// Two leaders in one term, with the variant that forgets its vote. Event 8 violates election safety.
 fn two_leaders() -> (Engine, Scene) {
-    let mut lab = quorum_tests::engine();
     let scenario =
         Scenario { servers: 3, clients: 0, mutant: Some("forgets-vote".to_owned()), ..Scenario::of::<Raft>(1) };
-    let mut scene = lab.ask(Command::Open(Box::new(scenario))).expect("a good setup");
-    for label in [
-        "fire n1 election",
-        "fire n2 election",
-        "deliver n1>n3 RequestVote#1",
-        "deliver n3>n1 Vote#1",
-        "crash n3",
-        "restart n3",
-        "deliver n2>n3 RequestVote#1",
-        "deliver n3>n2 Vote#1",
-        "pause n1",
-    ] {
-        scene = lab.ask(act(label)).expect(label);
-    }
+    let (mut lab, _) = crate::cluster(scenario);
+    let scene = crate::act_all(&mut lab, &[&crate::why::FORGOTTEN_VOTE[..], &["pause n1"]].concat());
     (lab, scene)
 }
 
@@ -156,31 +143,32 @@ fn a_reset_clears_the_explanations() {
     assert_eq!((fresh.why, fresh.without), (None, None));
 }
 
+/// Two requests, and faults of many kinds with their repairs.
+pub const FAULTS: [&str; 15] = [
+    "invoke c1 put x 1",
+    "crash n1",
+    "isolate n2",
+    "pause n3",
+    "restart n1",
+    "rejoin n2",
+    "resume n3",
+    "wipe n4",
+    "restart n4",
+    "cut n1>n5",
+    "clock n1 +20ms",
+    "heal n1>n5",
+    "crash n5",
+    "invoke c1 get x",
+    "restart n5",
+];
+
 /// In a long run with many faults, every reason has a text, and the scene stays small.
 #[test]
 fn every_reason_has_a_text_and_the_list_is_bounded() {
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(Scenario { clients: 1, ..Scenario::of::<Raft>(5) }))).expect("a good setup");
-    let labels = [
-        "invoke c1 put x 1",
-        "crash n1",
-        "isolate n2",
-        "pause n3",
-        "restart n1",
-        "rejoin n2",
-        "resume n3",
-        "wipe n4",
-        "restart n4",
-        "cut n1>n5",
-        "clock n1 +20ms",
-        "heal n1>n5",
-        "crash n5",
-        "invoke c1 get x",
-        "restart n5",
-    ];
+    let (mut lab, _) = crate::cluster(Scenario { clients: 1, ..Scenario::of::<Raft>(5) });
     let mut texts: Vec<Text> = Vec::new();
     let mut reasons = std::collections::BTreeSet::new();
-    for label in labels {
+    for label in FAULTS {
         let mut scene = lab.ask(act(label)).expect(label);
         let flight = scene.flights.first().map(|flight| flight.id.clone());
         if let Some(id) = flight {

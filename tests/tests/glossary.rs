@@ -1,18 +1,11 @@
 //! The glossary and the lessons fit together: lessons use every term, and every lesson that a term lists exists.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    fs,
-    path::Path,
-};
+use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_lesson::{Curriculum, Glossary, prose::Prose};
 use quorum_scene::i18n::say;
 
-fn read(file: &str) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons").join(file);
-    fs::read_to_string(&path).unwrap_or_else(|why| panic!("{}: {why}", path.display()))
-}
+use crate::lessons::file as read;
 
 fn glossary() -> Glossary {
     Glossary::parse(&read("glossary/en.json"))

@@ -5,22 +5,18 @@ use quorum_scene::{Command, Fate, Scenario, Scene};
 use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
 
+use crate::act_all;
+
 fn open(scenario: Scenario) -> Engine {
-    let mut lab = quorum_tests::engine();
-    for command in [Command::Open(Box::new(scenario)), Command::ShowCards, Command::Advance { to_us: 900_000 }] {
-        lab.ask(command).expect("it runs");
-    }
+    let (mut lab, _) = crate::cluster(scenario);
+    crate::ask(&mut lab, Command::ShowCards);
+    crate::ask(&mut lab, Command::Advance { to_us: 900_000 });
     lab
 }
 
 fn handovers(lab: &mut Engine, server: u8) -> Vec<Vec<String>> {
     let scene = lab.ask(Command::Inspect { node: Some(NodeId::server(server)) }).expect("a node");
     scene.cards.expect("it has cards").handovers.clone()
-}
-
-fn perform(lab: &mut Engine, labels: &[String]) -> Scene {
-    let scenes = labels.iter().map(|label| lab.ask(Command::Act { label: label.clone() }).expect("it's possible"));
-    Vec::from_iter(scenes).pop().expect("there's an action")
 }
 
 #[test]
@@ -31,7 +27,7 @@ fn each_protocol_with_servers_has_one_that_takes_a_request_at_once() {
         for server in 1..=scenario.servers {
             let mut lab = open(scenario.clone());
             let Some(labels) = handovers(&mut lab, server).pop() else { continue };
-            let scene = perform(&mut lab, &labels);
+            let scene = act_all(&mut lab, &labels);
             let arrived = scene.flights.iter().find(|flight| flight.fate == Fate::Delivered).expect("it has arrived");
             let found = (arrived.from.is_client(), arrived.to, scene.clock.now_us);
             assert_eq!(found, (true, NodeId::server(server), 900_000), "{}: {labels:?}", protocol.id);
@@ -49,10 +45,10 @@ fn the_detour_is_hidden_and_a_busy_client_or_a_crashed_server_has_no_handover() 
     let mut lab = open(quorum_dispatch::protocol("raft-complete").expect("a protocol").scenario(1));
     let is_lost =
         |scene: Scene| scene.flights.iter().any(|it| it.from.is_client() && matches!(it.fate, Fate::Lost { .. }));
-    perform(&mut lab, &["crash n2".to_owned()]);
+    act_all(&mut lab, &["crash n2".to_owned()]);
     assert_eq!(handovers(&mut lab, 2).len(), 0);
     let labels = handovers(&mut lab, 3).remove(0);
-    assert!(is_lost(perform(&mut lab, &labels[..2])), "the reader's own drop shows");
-    assert!(!is_lost(perform(&mut lab, &labels[2..])));
+    assert!(is_lost(act_all(&mut lab, &labels[..2])), "the reader's own drop shows");
+    assert!(!is_lost(act_all(&mut lab, &labels[2..])));
     assert_eq!(handovers(&mut lab, 3).len(), 0);
 }

@@ -5,12 +5,10 @@ use quorum_protocols::raft::Raft;
 use quorum_sim::{History, LabeledAction, Recording, Scenario};
 use quorum_tests::act;
 
+use crate::{run, run_to};
+
 fn fresh(seed: u64) -> History<Raft> {
     History::new(Scenario::of::<Raft>(seed)).expect("a good scenario")
-}
-
-fn run(history: &mut History<Raft>, to: u64) {
-    history.advance(to, u32::MAX).expect("room for more");
 }
 
 /// Identifies a position in a history: the event index, the digest of the events so far, and the world's digest.
@@ -35,8 +33,7 @@ fn going_back_and_forth_ends_in_the_same_worlds() {
 
 #[test]
 fn acting_in_the_past_forks_and_repeating_the_action_reuses_the_branch() {
-    let mut history = fresh(42);
-    run(&mut history, 1_000_000);
+    let mut history = run_to(1_000_000, fresh(42));
     let (end, half) = (history.index(), history.index() / 2);
     history.seek(half);
     history.act(act("crash n1")).expect("n1 is up");
@@ -58,8 +55,7 @@ fn acting_in_the_past_forks_and_repeating_the_action_reuses_the_branch() {
 
 #[test]
 fn the_same_action_at_another_time_forks() {
-    let mut history = fresh(42);
-    run(&mut history, 1_000_000);
+    let mut history = run_to(1_000_000, fresh(42));
     history.seek(0);
     history.set_time(50_000);
     history.act(act("crash n1")).expect("n1 is up");
@@ -85,8 +81,7 @@ fn an_impossible_scripted_action_is_skipped() {
         line(110_000, "restart n1"),
         line(9_000_000, "crash n3"),
     ];
-    let mut history = History::<Raft>::new(scenario.clone()).expect("a good scenario");
-    run(&mut history, 120_000);
+    let mut history = run_to(120_000, History::<Raft>::new(scenario.clone()).expect("a good scenario"));
     let label =
         |history: &History<Raft>, index| history.event(history.branch(), index).map(|event| event.action.to_string());
     assert_eq!(
@@ -129,8 +124,7 @@ fn a_scripted_action_comes_before_other_events_at_the_same_time() {
 
 #[test]
 fn performing_a_scheduled_event_manually_forks() {
-    let mut history = fresh(42);
-    run(&mut history, 1_000_000);
+    let mut history = run_to(1_000_000, fresh(42));
     history.seek(0);
     let event = history.event(0, 1).expect("something happened").clone();
     assert!(event.at > 0);
@@ -140,8 +134,7 @@ fn performing_a_scheduled_event_manually_forks() {
 
 #[test]
 fn costs_count_from_the_same_action_after_seeking() {
-    let mut history = fresh(42);
-    run(&mut history, 700_000);
+    let mut history = run_to(700_000, fresh(42));
     history.act(act("crash n1")).expect("n1 is up");
     run(&mut history, 1_000_000);
     let (mark, end) = (history.run().mark().clone(), history.index());
@@ -154,10 +147,8 @@ fn costs_count_from_the_same_action_after_seeking() {
 
 #[test]
 fn forward_due_ignores_recorded_manual_actions() {
-    let mut untouched = fresh(3);
-    run(&mut untouched, 2_000_000);
-    let mut history = fresh(3);
-    run(&mut history, 500_000);
+    let untouched = run_to(2_000_000, fresh(3));
+    let mut history = run_to(500_000, fresh(3));
     history.act(act("crash n1")).expect("n1 is up");
     run(&mut history, 2_000_000);
     history.go(0);
@@ -170,8 +161,7 @@ fn forward_due_ignores_recorded_manual_actions() {
 
 #[test]
 fn skipping_manual_actions_twice_reuses_the_branch() {
-    let mut history = fresh(3);
-    run(&mut history, 200_000);
+    let mut history = run_to(200_000, fresh(3));
     let here = history.index();
     history.act(act("crash n1")).expect("n1 is up");
     run(&mut history, 400_000);
@@ -192,8 +182,7 @@ fn skipping_manual_actions_twice_reuses_the_branch() {
 
 #[test]
 fn a_rejected_action_changes_nothing() {
-    let mut history = fresh(5);
-    run(&mut history, 300_000);
+    let mut history = run_to(300_000, fresh(5));
     history.seek(history.index() / 2);
     let before = (position(&history), history.branches().len(), history.at());
     for label in ["restart n1", "crash n9", "deliver n1>n2 Vote#9999", "heal n1|n2", "resume n2", "cut n1|n1"] {
@@ -231,8 +220,7 @@ proptest! {
 
 #[test]
 fn two_branches_share_the_events_before_their_fork() {
-    let mut history = fresh(42);
-    run(&mut history, 1_000_000);
+    let mut history = run_to(1_000_000, fresh(42));
     let end = history.index();
     for (from, at, label) in [(0, 40, "crash n1"), (1, 60, "crash n2"), (1, 20, "crash n3"), (2, 50, "crash n4")] {
         history.go(from);

@@ -31,6 +31,60 @@ mod views;
 mod why;
 mod wire;
 
-fn act(label: &str) -> quorum_scene::Command {
-    quorum_scene::Command::Act { label: label.to_owned() }
+use quorum_kernel::LabProtocol;
+use quorum_scene::{Command, Scenario, Scene, i18n::say};
+use quorum_scene_engine::Engine;
+use quorum_sim::History;
+use quorum_tests::Ask;
+
+fn act(label: &str) -> Command {
+    Command::Act { label: label.to_owned() }
+}
+
+/// Runs a command that has to succeed.
+#[track_caller]
+fn ask(lab: &mut Engine, command: Command) -> Scene {
+    lab.ask(command).unwrap_or_else(|problem| panic!("{}", say(&problem.text)))
+}
+
+/// Performs an action that has to be possible.
+fn act_on(lab: &mut Engine, label: &str) -> Scene {
+    ask(lab, act(label))
+}
+
+/// Performs actions that have to be possible, and returns the last scene.
+fn act_all(lab: &mut Engine, labels: &[impl AsRef<str>]) -> Scene {
+    let scenes = labels.iter().map(|label| ask(lab, act(label.as_ref())));
+    Vec::from_iter(scenes).pop().expect("there's an action")
+}
+
+/// A new engine after its first command.
+fn start(command: Command) -> (Engine, Scene) {
+    let mut lab = quorum_tests::engine();
+    let scene = ask(&mut lab, command);
+    (lab, scene)
+}
+
+fn cluster(scenario: Scenario) -> (Engine, Scene) {
+    start(Command::Open(Box::new(scenario)))
+}
+
+fn run<P: LabProtocol>(history: &mut History<P>, to: u64) {
+    history.advance(to, u32::MAX).expect("room for more");
+}
+
+/// The history, once it has run to this time.
+fn run_to<P: LabProtocol>(to: u64, mut history: History<P>) -> History<P> {
+    run(&mut history, to);
+    history
+}
+
+/// Returns the number of the action's event.
+fn perform<P: LabProtocol>(history: &mut History<P>, label: &str) -> u32 {
+    history.act(quorum_tests::act(label)).expect(label);
+    history.index()
+}
+
+fn perform_all<P: LabProtocol>(history: &mut History<P>, labels: &[&str]) {
+    labels.iter().for_each(|label| _ = perform(history, label));
 }

@@ -12,16 +12,13 @@ use quorum_scene_engine::Engine;
 use quorum_sim::{FlightName, History, MessageStatus};
 use quorum_tests::Ask;
 
+use crate::act_on as act;
+
 /// Opens a five-server cluster with the diagram showing.
 fn open() -> Engine {
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(Scenario { servers: 5, ..Scenario::of::<Raft>(42) }))).expect("a good setup");
+    let (mut lab, _) = crate::cluster(Scenario { servers: 5, ..Scenario::of::<Raft>(42) });
     lab.ask(Command::View { id: Some("space-time".to_owned()) }).expect("every run has it");
     lab
-}
-
-fn act(lab: &mut Engine, label: &str) -> Scene {
-    lab.ask(Command::Act { label: label.to_owned() }).expect("it is possible")
 }
 
 fn advance(lab: &mut Engine, to_us: u64) -> Scene {

@@ -6,16 +6,13 @@ use quorum_scene::{BarView, Command, Ink, LaneView, LanesView, OpenView, Scenari
 use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
 
+use crate::act_on as act;
+
 /// Opens a cluster with five servers and `clients` clients, and selects a view.
 fn open(clients: u8, view: &str) -> Engine {
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(Scenario { clients, ..Scenario::of::<Raft>(42) }))).expect("a good setup");
+    let (mut lab, _) = crate::cluster(Scenario { clients, ..Scenario::of::<Raft>(42) });
     lab.ask(Command::View { id: Some(view.to_owned()) }).expect("any view ID is accepted");
     lab
-}
-
-fn act(lab: &mut Engine, label: &str) -> Scene {
-    lab.ask(Command::Act { label: label.to_owned() }).expect("it is possible")
 }
 
 fn advance(lab: &mut Engine, ms: u64) -> Scene {
@@ -213,8 +210,7 @@ fn a_board_shows_what_each_node_knows() {
 
 /// Opens a default-size hash ring with a few keys, and selects a view.
 fn ring(view: &str) -> Engine {
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(Scenario::of::<HashRing>(42)))).expect("a good setup");
+    let (mut lab, _) = crate::cluster(Scenario::of::<HashRing>(42));
     lab.ask(Command::View { id: Some(view.to_owned()) }).expect("any view ID is accepted");
     for key in ["q", "x", "y"] {
         act(&mut lab, &format!("invoke c1 put {key} 1"));
@@ -290,13 +286,10 @@ fn weaker_models_judge_replies_that_are_not_linearizable() {
 fn a_queued_read_comes_after_the_write_before_it() {
     use quorum_protocols::quorum_store::QuorumStore;
     let options = [("r", 1), ("w", 1), ("anti-entropy", 0)].map(|(id, value)| (id.to_owned(), value)).into();
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(Box::new(Scenario { options, ..Scenario::of::<QuorumStore>(1) }))).expect("a good setup");
+    let (mut lab, _) = crate::cluster(Scenario { options, ..Scenario::of::<QuorumStore>(1) });
     lab.ask(Command::View { id: Some("operations".to_owned()) }).expect("the view exists");
     // The read starts in the same microsecond in which the write returns.
-    for label in ["cut n1|n3", "invoke c1 put x 1", "invoke c1 get x via n3"] {
-        act(&mut lab, label);
-    }
+    crate::act_all(&mut lab, &["cut n1|n3", "invoke c1 put x 1", "invoke c1 get x via n3"]);
     let scene = advance(&mut lab, 200);
     assert!(findings(&scene)[0].starts_with("Not linearizable"), "{:?}", findings(&scene));
 }

@@ -3,8 +3,8 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 
 use crate::{
-    keyboard::step_forward,
-    walk::screen::{answer, go_on_until, prepare, press_main},
+    keyboard::step,
+    walk::screen::{answer, leave_step, prepare},
 };
 
 #[test]
@@ -38,7 +38,7 @@ fn check_all_screens(name: &str, screen: Screen) {
         page.open_step("raft-election", &[], "first-leader");
         page.must_be_accessible("a lesson's text");
         while page.count(".letter") == 0 {
-            step_forward(page);
+            step(page, "ArrowRight");
         }
         page.must_be_accessible("a lesson's stage");
         check_question(page);
@@ -70,8 +70,7 @@ fn check_all_screens(name: &str, screen: Screen) {
 /// Answers a question incorrectly, and checks the verdict and explanation.
 fn check_question(page: &Page) {
     prepare(page);
-    go_on_until(page, "the step's end", "main === 'leave'");
-    press_main(page, "leave");
+    leave_step(page);
     answer(page, "timers");
     page.see("[data-verdict=wrong]");
     page.must_be_accessible("a question with its verdict");

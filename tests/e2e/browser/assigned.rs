@@ -8,6 +8,7 @@ use crate::{
     board::{settle, solve},
     by_hand::{link, make, switch_rule},
     class::{empty_folder, enter_name, field},
+    editor::write,
 };
 
 const HELP: &str = "[data-action=hint], [data-action=teach], [data-action=by-hand], [data-sandbox]";
@@ -30,12 +31,6 @@ fn make_level(page: &Page, votes: Option<&str>) {
     page.see(if votes.is_some() { "[data-verdict=winnable]" } else { "[data-verdict=impossible]" });
 }
 
-fn retitle(page: &Page, title: &str) {
-    page.click(".forms [name=title]");
-    page.value("one('.forms [name=title]').select()", Value::Null);
-    page.type_in(title);
-}
-
 /// Hands in the open lesson, and opens the file on the page for grading.
 fn hand_in_and_grade(page: &Page, folder: &std::path::Path, file: &str) {
     page.click("[data-action=hand-in]");
@@ -53,11 +48,10 @@ fn an_instructor_makes_a_game_assigns_it_grades_it_and_presents_it() {
         page.download_into(&folder);
         for (votes, title) in [(None, "No way"), (Some("every-candidate"), "Two kings"), (None, "Spare")] {
             make_level(page, votes);
-            page.click("[name=story]");
-            page.type_in("a <b> c");
+            page.type_into("[name=story]", "a <b> c");
             page.click(if title == "No way" { "[data-action=new-lesson]" } else { "[data-action=add-to-draft]" });
             page.see(".desk [data-par]");
-            retitle(page, title);
+            write(page, "[name=title]", title);
         }
         page.click("[data-action=duplicate-step]");
         page.click("[data-action=remove-step]");
@@ -68,7 +62,7 @@ fn an_instructor_makes_a_game_assigns_it_grades_it_and_presents_it() {
         page.see("[data-answer-id=every-candidate]");
         page.click("[data-action=move-up]");
         page.click("[data-open-step=lesson]");
-        retitle(page, "Votes");
+        write(page, "[name=title]", "Votes");
         page.see(".review[data-problems='0']");
         page.must_be_accessible("a game in the editor");
 

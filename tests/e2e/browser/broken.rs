@@ -1,7 +1,6 @@
 //! When the engine crashes, the page apologizes, offers to save the run, and restarts without losing progress.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
-use quorum_scene::Command;
 use serde_json::Value;
 
 /// Overwrites the engine's memory, so that its next call causes a real trap.
@@ -27,13 +26,10 @@ fn press(page: &Page, css: &str) {
 fn after_an_engine_trap_the_run_can_be_saved_and_progress_is_kept() {
     let folder = crate::class::empty_folder("broken");
     visit("broken", LAPTOP.still(), |page| {
-        page.download_into(&folder);
         page.open_sandbox();
         page.open_drawer("state");
         page.value("localStorage.setItem('quorum.test', 'kept')", Value::Null);
-        for _ in 0..6 {
-            page.forward();
-        }
+        page.forward_by(6);
         page.click(".acts [data-act='crash n1']");
         page.just_did("crash n1");
         let digest = page.digest();
@@ -49,13 +45,8 @@ fn after_an_engine_trap_the_run_can_be_saved_and_progress_is_kept() {
         page.press("Escape");
         page.see("#broken-save");
 
-        page.click("#broken-save");
-        let json = page.downloaded(&folder.join("quorum-raft-42.json"));
-        let scene = quorum_tests::engine()
-            .handle(Command::OpenRecording { json, lesson: None })
-            .unwrap_or_else(|problem| panic!("{problem:?}"))
-            .into_scene()
-            .expect("a scene");
+        let json = page.download("#broken-save", &folder.join("quorum-raft-42.json"));
+        let scene = crate::sharing::open_natively(&json);
         assert_eq!(scene.digest, digest, "the saved run is the one that crashed");
         assert_eq!(scene.departure, None);
 

@@ -12,6 +12,11 @@ fn next_message(page: &Page, kind: &str) -> String {
     }
 }
 
+fn act(page: &Page, label: &str) {
+    page.act(label);
+    page.just_did(label);
+}
+
 fn message(id: &str) -> String {
     format!("[data-message='{id}']")
 }
@@ -33,13 +38,11 @@ fn a_message_is_delivered_dropped_duplicated_and_delayed() {
         assert_eq!(page.clock().us, before.us, "delivering now takes no time");
 
         let dropped = next_message(page, "RequestVote");
-        page.act(&format!("drop {dropped}"));
-        page.just_did(&format!("drop {dropped}"));
+        act(page, &format!("drop {dropped}"));
         page.see_no(&format!("{}.flying", message(&dropped)));
 
         let duplicated = next_message(page, "RequestVote");
-        page.act(&format!("duplicate {duplicated}"));
-        page.just_did(&format!("duplicate {duplicated}"));
+        act(page, &format!("duplicate {duplicated}"));
         page.see(&format!("{}.flying", message(&duplicated)));
         page.see(&format!("{}.flying", message(&format!("{duplicated}.1"))));
 
@@ -65,32 +68,28 @@ fn a_nodes_card_injects_and_repairs_faults() {
     visit("node-cards", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.open_drawer("state");
-        let act = |label: &str| {
-            page.act(label);
-            page.just_did(label);
-        };
-        act("pause n2");
+        act(page, "pause n2");
         page.node_is("n2", "paused");
-        act("resume n2");
+        act(page, "resume n2");
         page.node_is("n2", "up");
-        act("isolate n2");
+        act(page, "isolate n2");
         page.node_is("n2", "isolated");
         page.read(".faults", "n2 is isolated from all other nodes");
-        act("rejoin n2");
+        act(page, "rejoin n2");
         page.node_is("n2", "up");
         page.see_no(".faults");
-        act("fire n2 election");
+        act(page, "fire n2 election");
         page.read("[data-node=n2] .who", "1 of 3 votes");
         page.read(".faults", "earlier than any correct clock allows");
-        act("crash n2");
+        act(page, "crash n2");
         page.node_is("n2", "down");
         page.read(".inspector", "its memory is gone");
-        act("restart n2");
+        act(page, "restart n2");
         page.node_is("n2", "up");
         page.read("[data-field=term] dd", "1");
-        act("wipe n2");
+        act(page, "wipe n2");
         page.node_is("n2", "down");
-        act("restart n2");
+        act(page, "restart n2");
         page.read("[data-field=term] dd", "0");
     });
 }
@@ -100,26 +99,22 @@ fn a_link_is_cut_and_healed_in_one_or_both_directions() {
     visit("link-cards", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.open_drawer("state");
-        let act = |label: &str| {
-            page.act(label);
-            page.just_did(label);
-        };
-        act("cut n1|n2");
+        act(page, "cut n1|n2");
         page.see(".scissors .cut-mark[aria-label*='cut in both directions']");
         page.read(".faults", "The link between n1 and n2 is cut in both directions");
         page.click(".faults [data-act='heal n1|n2']");
         page.just_did("heal n1|n2");
-        act("cut n1>n2");
+        act(page, "cut n1>n2");
         page.see(".scissors .cut-mark[aria-label*='cut from n1 to n2']");
         page.read(".faults", "The link from n1 to n2 is cut");
-        act("cut n2>n1");
+        act(page, "cut n2>n1");
         page.see(".scissors .cut-mark[aria-label*='cut in both directions']");
-        act("heal n1|n2");
+        act(page, "heal n1|n2");
         page.see_no(".scissors");
         page.see_no(".faults");
 
         // A message sent over a cut link is lost, and the caption says why.
-        act("cut n1>n2");
+        act(page, "cut n1>n2");
         page.click("[data-inspect=n1]");
         page.click(".acts [data-act='fire n1 election']");
         while !page.text(".event.at .label").starts_with("lost n1>n2 RequestVote#1") {

@@ -109,7 +109,6 @@ fn pseudocode_leads_to_its_rule_and_to_the_real_code() {
         page.read(".sheet :target", "Promise");
         page.click(".pseudocode .code[href$='#promise']");
         page.read("section:target mark", "fx.rule(\"promise\")");
-        page.must_fit("the code");
         page.must_be_accessible("the code");
     });
 }

@@ -1,10 +1,10 @@
 //! The site in Chinese.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use serde_json::{Value, json};
 
 use crate::{
-    keyboard::{self, press_on_until, step_forward},
+    keyboard::{self, press_on_until, step},
     languages::choose,
 };
 
@@ -22,12 +22,10 @@ fn must_be_chinese(page: &Page, what: &str) {
 
 #[test]
 fn the_start_page_is_translated() {
-    for screen in [LAPTOP, PHONE.dark()] {
-        visit("chinese-start", screen.chinese().still(), |page| {
-            page.read(".units", "选举");
-            must_be_chinese(page, "the start page");
-        });
-    }
+    visit_each("chinese-start", [LAPTOP.chinese(), PHONE.dark().chinese()], |page| {
+        page.read(".units", "选举");
+        must_be_chinese(page, "the start page");
+    });
 }
 
 #[test]
@@ -63,7 +61,7 @@ fn the_sandbox_the_diagram_and_the_search_are_translated() {
         page.open_sandbox();
         page.forward();
         page.read(".story", "任期");
-        (0..11).for_each(|_| page.forward());
+        page.forward_by(11);
         must_be_chinese(page, "the sandbox");
         page.open_view("space-time");
         page.see(".mark.here");
@@ -75,8 +73,7 @@ fn the_sandbox_the_diagram_and_the_search_are_translated() {
         page.press("Escape");
         crate::search::open_dialog(page, "forgets-vote");
         must_be_chinese(page, "the search dialog");
-        crate::search::begin(page);
-        page.see("[data-search=found]");
+        crate::search::finish(page, "found");
         must_be_chinese(page, "the search's result");
     });
 }
@@ -90,8 +87,7 @@ fn terms_have_their_english_names() {
         page.go("glossary/");
         page.see("[data-entry=quorum]");
         must_be_chinese(page, "the glossary");
-        page.click(".glossary input");
-        page.type_in("fencing");
+        page.type_into(".glossary input", "fencing");
         page.see_no("[data-entry=quorum]");
         page.read("[data-entry=fencing-token] dt", "隔离令牌");
         page.click(".brand");
@@ -105,7 +101,7 @@ fn the_chosen_language_applies_without_a_reload_and_overrides_the_browser() {
     visit("chinese-switch", LAPTOP.chinese().still(), |page| {
         page.go("lessons/raft-election/?step=crash-the-leader");
         page.read(".aim", "领导者");
-        step_forward(page);
+        step(page, "ArrowRight");
         let clock = page.clock();
         choose(page, "en");
         page.read(".aim", "There’s a new leader in a later term.");

@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use crate::walk::{
     perform,
-    screen::{answer, go_on_until, press_main},
+    screen::{answer, go_on_until, leave_step},
 };
 
 const LESSON: &str = include_str!("../../../lessons/starter/my-lesson/lesson.json");
@@ -42,8 +42,7 @@ pub fn open_as_new_visitor(page: &Page, link: &str) {
 }
 
 pub fn enter_name(page: &Page, name: &str) {
-    page.click("[name=student]");
-    page.type_in(name);
+    page.type_into("[name=student]", name);
     page.press("Enter");
 }
 
@@ -90,8 +89,7 @@ fn solve(page: &Page, link: &str, name: &str, prediction: &str, label: &str) {
     enter_name(page, name);
     answer(page, prediction);
     page.full_speed();
-    go_on_until(page, "the outcome", "main === 'leave'");
-    press_main(page, "leave");
+    leave_step(page);
     page.see("[data-step=bring-it-back] .seat");
     let (verb, node) = label.split_once(' ').expect("a verb and a node");
     perform(page, label);
@@ -118,11 +116,8 @@ fn a_lesson_goes_from_the_instructor_to_the_students_and_back() {
         page.click("[data-action=hand-in]");
         page.read("[data-work=bring-it-back]", "solved");
         page.must_be_accessible("handing in");
-        page.download_into(&hand_ins);
-        page.click("[name=student-id]");
-        page.type_in("s1815");
-        page.click("[data-action=download-hand-in]");
-        let ada = page.downloaded(&hand_ins.join("my-lesson-Ada.json"));
+        page.type_into("[name=student-id]", "s1815");
+        let ada = page.download("[data-action=download-hand-in]", &hand_ins.join("my-lesson-Ada.json"));
 
         page.look_on(PHONE.still());
         solve(page, &link, "Bob", "no-leader", "crash n3");
@@ -157,14 +152,11 @@ fn compare_grades(page: &Page, root: &Path) {
     page.must_be_accessible("the grades");
     quorum(root, &["lesson", "grade", "hand-ins", "--lesson", "my-lesson"]);
     let written = |file: &str| fs::read_to_string(root.join("grades").join(file)).expect(file);
-    page.download_into(root);
-    page.click("[data-action=download-csv]");
-    let csv = page.downloaded(&root.join("my-lesson-grades.csv"));
+    let csv = page.download("[data-action=download-csv]", &root.join("my-lesson-grades.csv"));
     assert_eq!(csv, written("grades.csv"));
     assert!(csv.contains(r#""Bob","bob.txt","0","0","bring-it-back""#) && csv.contains("wrong (no-leader)"), "{csv}");
     assert!(csv.contains(r#""Ada","my-lesson-Ada.json","1","1","","#), "{csv}");
-    page.click("[data-action=download-import]");
-    let import = page.downloaded(&root.join("my-lesson-import.csv"));
+    let import = page.download("[data-action=download-import]", &root.join("my-lesson-import.csv"));
     assert!(import == written("import.csv") && import.contains(r#""Ada","","s1815","s1815","","1""#), "{import}");
 
     page.click("[data-action=clear]");
@@ -200,9 +192,7 @@ fn a_roster_decides_which_rows_are_imported() {
         page.read("[data-import=advice]", "Order twice (71)");
         page.read("[data-import=absent]", "A, Student");
         page.must_be_accessible("the grades with a roster");
-        page.download_into(&root);
-        page.click("[data-action=download-import]");
-        assert_eq!(page.downloaded(&root.join("order-twice-import.csv")), written);
+        assert_eq!(page.download("[data-action=download-import]", &root.join("order-twice-import.csv")), written);
 
         let choose = "Object.assign(one('[name=assignment]'), { value: arg }).dispatchEvent(new Event('change', { bubbles: true }))";
         page.value(choose, "Quiz 1 (70)");
@@ -251,9 +241,7 @@ fn a_run_becomes_a_single_file_lesson_that_can_be_shared_as_a_link() {
         page.click("[data-action=capture]");
         page.click("[data-action=as-json]");
         assert!(field(page, "step").contains("crash n2"));
-        page.download_into(&folder);
-        page.click("[data-action=download-lesson]");
-        let lesson = page.downloaded(&folder.join("my-lesson.json"));
+        let lesson = page.download("[data-action=download-lesson]", &folder.join("my-lesson.json"));
         assert!(lesson.contains(r#""id": "lesson-"#), "each download has an ID of its own: {lesson}");
         page.drop_text("any-name.json", &lesson);
         page.see("[data-step=my-step]");

@@ -1,8 +1,9 @@
 //! Protocols side by side, with one clock and the same faults, and what each one costs.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use quorum_scene::{Command, LessonSource};
 use quorum_scene_engine::Engine;
+use quorum_tests::Ask;
 use serde_json::json;
 
 use crate::walk::screen::go_on_until;
@@ -17,8 +18,7 @@ fn see_run(page: &Page, protocol: &str, status: &str) {
 
 /// Each protocol's messages and forced writes up to this time, computed independently of the page.
 fn costs(page: &Page, at_us: u64) -> Vec<(u32, u32)> {
-    let ask =
-        |lab: &mut Engine, command| lab.handle(command).expect("the command succeeds").into_scene().expect("a scene");
+    let ask = |lab: &mut Engine, command| lab.ask(command).expect("the command succeeds");
     let (id, json) = ("consensus-compared", page.site_file("lessons/editions/1/consensus-compared.json"));
     let lesson = LessonSource::new(id, json);
     let opened = ask(&mut quorum_tests::engine(), Command::OpenLesson(lesson));
@@ -40,8 +40,9 @@ fn open(page: &Page) {
     }
 }
 
-fn check_layout(screen: Screen) {
-    visit(&format!("beside-{}", screen.width), screen, |page| {
+#[test]
+fn three_clusters_fit_a_laptop_and_a_phone() {
+    visit_each("beside", [LAPTOP, PHONE], |page| {
         open(page);
         for protocol in PROTOCOLS {
             see_run(page, protocol, "up");
@@ -49,16 +50,6 @@ fn check_layout(screen: Screen) {
         }
         page.must_be_accessible("protocols side by side");
     });
-}
-
-#[test]
-fn three_clusters_fit_a_laptop() {
-    check_layout(LAPTOP.still());
-}
-
-#[test]
-fn three_clusters_fit_a_phone() {
-    check_layout(PHONE.still());
 }
 
 /// The step is done when Raft reaches its goal. By then, the other protocols have run independently to the same time.
@@ -69,9 +60,7 @@ fn all_runs_share_the_clock_and_the_manual_actions() {
         page.full_speed();
         go_on_until(page, "the step to be done", "clock.done === 'true'");
         // Stepping forward one event syncs the engines with the time at which playback stopped.
-        let event = page.clock().event;
-        page.press("ArrowRight");
-        page.at_event(event + 1);
+        crate::keyboard::step(page, "ArrowRight");
         for (protocol, (messages, writes)) in PROTOCOLS.into_iter().zip(costs(page, page.clock().us)) {
             page.until(
                 &format!("{protocol} to show {messages} messages and {writes} forced writes"),
@@ -80,8 +69,7 @@ fn all_runs_share_the_clock_and_the_manual_actions() {
             );
         }
 
-        page.open_drawer("state");
-        page.click("[data-inspect=n1]");
+        page.inspect("n1");
         page.click(".acts [data-act='crash n1']");
         page.click("[data-action=close-drawer]");
         for protocol in PROTOCOLS {
@@ -103,9 +91,7 @@ fn each_runs_summary_follows_its_own_client() {
         let waiting = || summaries.iter().filter(|css| page.text(css).contains("waiting")).count();
         assert_eq!(waiting(), 0);
         while !page.text(&summaries[0]).contains("waiting") {
-            let event = page.clock().event;
-            page.press("ArrowRight");
-            page.at_event(event + 1);
+            crate::keyboard::step(page, "ArrowRight");
         }
         for css in &summaries {
             page.read(&format!("{css}:not(.answered)"), "waiting");

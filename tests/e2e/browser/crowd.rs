@@ -11,7 +11,7 @@ fn step_to_a_crowd(page: &Page) {
     page.fill("servers", "9");
     page.fill("latency", "1000");
     page.run_cluster();
-    (0..6).for_each(|_| page.forward());
+    page.forward_by(6);
 }
 
 #[test]
@@ -20,7 +20,7 @@ fn a_crowd_of_letters_is_limited_has_few_words_and_a_click_stops_it() {
     visit("crowd", LAPTOP.still(), |page| {
         step_to_a_crowd(page);
         assert_eq!(page.count(".letter"), 6 * 8);
-        (0..12).for_each(|_| page.forward());
+        page.forward_by(12);
         assert_eq!(page.value(FULLEST, ".letter"), 8);
         assert!(matches!(page.value(FULLEST, ".letter.open").as_u64(), Some(1..=3)));
         page.type_in("[[");

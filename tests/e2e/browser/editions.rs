@@ -41,9 +41,7 @@ fn links_to_an_old_step_and_to_a_run_in_it_open_their_edition() {
     visit("editions-links", LAPTOP.still(), |page| {
         page.go("lessons/what-can-go-wrong/?step=lost-reply");
         page.see(".screen[data-step=lost-reply]");
-        let event = page.clock().event;
-        page.press("ArrowRight");
-        page.at_event(event + 1);
+        crate::keyboard::step(page, "ArrowRight");
         let (link, digest) = (page.link(), page.digest());
         page.value("localStorage.clear()", Value::Null);
         page.go("#/sandbox");

@@ -18,7 +18,7 @@ fn choose(page: &Page, name: &str, words: &str) {
 }
 
 /// Replaces the text in a field.
-fn write(page: &Page, css: &str, text: &str) {
+pub fn write(page: &Page, css: &str, text: &str) {
     page.click(&format!(".forms {css}"));
     page.value("document.activeElement.select()", Value::Null);
     page.type_in(text);

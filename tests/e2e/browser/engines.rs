@@ -1,7 +1,6 @@
 //! A protocol family's engine loads on demand, and the page keeps working if the load fails.
 
 use quorum_e2e::{LAPTOP, Page, visit};
-use quorum_scene::Command;
 use serde_json::Value;
 
 /// Starts a cluster with another protocol from the sandbox's form.
@@ -37,7 +36,6 @@ fn an_engine_that_fails_to_load_shows_an_error_and_keeps_the_open_run() {
 fn the_run_can_be_saved_after_an_engine_crashes_in_its_worker() {
     let folder = crate::class::empty_folder("engine-broken");
     visit("engine-broken", LAPTOP.still(), |page| {
-        page.download_into(&folder);
         page.open_sandbox();
         choose(page, "zab");
         page.see_no(".drawer");
@@ -50,10 +48,8 @@ fn the_run_can_be_saved_after_an_engine_crashes_in_its_worker() {
         let digest = page.digest();
         page.value("workers.at(-1).dispatchEvent(new ErrorEvent('error'))", Value::Null);
         page.read("dialog#broken[open]", "Something in this page broke");
-        page.click("#broken-save");
-        let json = page.downloaded(&folder.join("quorum-zab-42.json"));
-        let answer = quorum_tests::engine().handle(Command::OpenRecording { json, lesson: None });
-        let scene = answer.unwrap_or_else(|problem| panic!("{problem:?}")).into_scene().expect("a scene");
+        let json = page.download("#broken-save", &folder.join("quorum-zab-42.json"));
+        let scene = crate::sharing::open_natively(&json);
         assert_eq!(scene.digest, digest, "the saved run is the one that crashed");
     });
 }

@@ -19,8 +19,7 @@ fn a_search_only_loads_its_own_familys_programs() {
         page.see("[data-node=n1]");
         assert_eq!(programs(page), json!(["zab"]));
         search::open_dialog(page, "delivers-proposals");
-        search::begin(page);
-        page.see("[data-search=found]");
+        search::finish(page, "found");
         let mut files = page.requested();
         files.retain(|path| path.contains("/engine-"));
         assert!(files.iter().any(|path| path.ends_with("/engine-search-zab_bg.wasm")), "{files:?}");

@@ -1,6 +1,6 @@
 //! The site search: what it finds for people's questions, and how its results are used.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use serde_json::{Value, json};
 
 const QUESTIONS: &str = include_str!("questions.json");
@@ -49,23 +49,20 @@ fn a_right_page_is_among_the_first_three_results() {
 
 #[test]
 fn a_definition_comes_first_in_both_languages() {
-    for screen in [LAPTOP, PHONE.dark()] {
-        visit("finding-definition", screen.still(), |page| {
-            page.go("guide/");
-            for question in ["what is a fencing token?", "fencing tokens", "fencnig token"] {
-                ask(page, question);
-                page.see(&format!("{FIRST}[href$='glossary/#fencing-token']"));
-            }
-            page.read("[href$='lessons/invent-lock/'] mark", "token");
-            assert_eq!(page.count("[data-page='lesson/fencing-tokens']"), 0, "a game has replaced it");
-            page.must_be_accessible("the results");
-            page.must_fit("the results");
+    visit_each("finding-definition", [LAPTOP, PHONE.dark()], |page| {
+        page.go("guide/");
+        for question in ["what is a fencing token?", "fencing tokens", "fencnig token"] {
+            ask(page, question);
+            page.see(&format!("{FIRST}[href$='glossary/#fencing-token']"));
+        }
+        page.read("[href$='lessons/invent-lock/'] mark", "token");
+        assert_eq!(page.count("[data-page='lesson/fencing-tokens']"), 0, "a game has replaced it");
+        page.must_be_accessible("the results");
 
-            page.go("guide-zh/");
-            ask(page, "什么是脑裂？");
-            page.read(&format!("{FIRST}[data-page='term/split-brain']"), "定义");
-        });
-    }
+        page.go("guide-zh/");
+        ask(page, "什么是脑裂？");
+        page.read(&format!("{FIRST}[data-page='term/split-brain']"), "定义");
+    });
 }
 
 #[test]

@@ -166,8 +166,7 @@ fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way() {
         page.before_each_page(HOLD_BACK);
         page.host_delays("_rest.wasm", Duration::from_secs(3));
         page.go(SPLIT_LESSON_PAGE);
-        page.open_drawer("state");
-        page.click("[data-inspect=n2]");
+        page.inspect("n2");
         page.see("[data-inspect=n2][aria-pressed=true]");
         page.close_drawer();
         let start = page.digest();

@@ -72,8 +72,7 @@ fn the_focus_moves_nearby_when_its_element_disappears() {
         let crash_and_restart = || {
             page.click("[data-inspect=n2]");
             page.click(".acts [data-act='crash n2']");
-            page.tab_to(".faults [data-act='restart n2']");
-            page.press("Enter");
+            page.tab_and_enter(".faults [data-act='restart n2']");
             page.node_is("n2", "up");
         };
         page.open_sandbox();
@@ -87,8 +86,7 @@ fn the_focus_moves_nearby_when_its_element_disappears() {
         crash_and_restart();
         page.focus_on(".drawer");
         page.click("[data-action=close-drawer]");
-        page.tab_to("[data-action=retry]");
-        page.press("Enter");
+        page.tab_and_enter("[data-action=retry]");
         page.at_event(start);
         page.focus_on("[data-main]");
     });

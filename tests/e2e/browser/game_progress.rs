@@ -7,16 +7,13 @@ use serde_json::{Value, json};
 use crate::{
     board::{settle, solve},
     walk::lesson,
+    walk::progress_key,
 };
 
 const FIRST: &str = "what-can-go-wrong";
 
-fn key(lesson: &Lesson) -> String {
-    format!("quorum.progress.{}.{}", lesson.id, lesson.edition())
-}
-
 fn stored(page: &Page, lesson: &Lesson) -> SavedProgress {
-    let text = page.value("localStorage.getItem(arg)", key(lesson));
+    let text = page.value("localStorage.getItem(arg)", progress_key(lesson));
     text.as_str().map(|text| SavedProgress::parse(text, &[]).expect("it's valid")).unwrap_or_default()
 }
 
@@ -87,19 +84,20 @@ fn the_page_shows_what_is_stored_after_any_sequence_of_wins_reloads_deletes_and_
                     won = 0;
                 }
                 "delete elsewhere" => {
-                    page.value("localStorage.removeItem(arg)", key(&first));
+                    page.value("localStorage.removeItem(arg)", progress_key(&first));
                     won = 0;
                 }
                 "import" => {
                     let par = |index: usize| (ids[index].to_owned(), first.steps[index].par().expect("a par"));
                     let (done, best) = (ids[..2].iter().map(|id| (*id).to_owned()).collect(), [par(0), par(1)].into());
-                    let entries = json!({ key(&first): SavedProgress { done, best, ..Default::default() }.write() });
+                    let entries =
+                        json!({ progress_key(&first): SavedProgress { done, best, ..Default::default() }.write() });
                     go_home(page);
                     page.drop_text("progress.json", &json!({ "quorum-progress": 1, "entries": entries }).to_string());
                     page.until(
                         "the import",
                         "localStorage[arg[0]]?.includes(`${arg[1]}\":`)",
-                        json!([key(&first), ids[1]]),
+                        json!([progress_key(&first), ids[1]]),
                     );
                     won = won.max(2);
                 }
@@ -171,8 +169,7 @@ fn the_last_page_has_the_incident_and_says_what_is_left() {
         page.read("[data-ending] .tag", &format!("1 of {}", ids.len()));
         page.click("[data-action=unfinished]");
         page.see(&format!("[data-step={}]", ids[0]));
-        let name = if game.edition() == 1 { "quorum.progress.split-brain".to_owned() } else { key(&game) };
-        page.store(&name, &SavedProgress { done: ids.clone(), ..stored(page, &game) }.write());
+        page.store(&progress_key(&game), &SavedProgress { done: ids.clone(), ..stored(page, &game) }.write());
         finish(page);
         page.reload();
         page.read("[data-ending] .tag", "You finished");

@@ -1,6 +1,6 @@
 //! The glossary: definitions in a lesson's text, and the page with all terms.
 
-use quorum_e2e::{LAPTOP, PHONE, visit};
+use quorum_e2e::{LAPTOP, PHONE, visit, visit_each};
 use serde_json::Value;
 
 use crate::walk::screen::go_on_until;
@@ -56,20 +56,17 @@ fn a_tap_shows_the_whole_definition_on_a_phone() {
 
 #[test]
 fn the_glossary_finds_terms_and_links_to_lessons() {
-    for screen in [LAPTOP, PHONE.dark()] {
-        visit("glossary-page", screen.still(), |page| {
-            page.click(".places a[href$='/glossary/']");
-            page.see("[data-entry=quorum]");
-            page.must_be_accessible("the glossary");
-            page.click(".glossary input");
-            page.type_in("fencing");
-            page.see_no("[data-entry=quorum]");
-            page.read("[data-entry=fencing-token] a[href$='/lessons/invent-lock/']", "Invent the distributed lock");
+    visit_each("glossary-page", [LAPTOP, PHONE.dark()], |page| {
+        page.click(".places a[href$='/glossary/']");
+        page.see("[data-entry=quorum]");
+        page.must_be_accessible("the glossary");
+        page.type_into(".glossary input", "fencing");
+        page.see_no("[data-entry=quorum]");
+        page.read("[data-entry=fencing-token] a[href$='/lessons/invent-lock/']", "Invent the distributed lock");
 
-            page.go("#/glossary/quorum");
-            page.focus_on("[data-entry=quorum]");
-            let shown = "(({ top, bottom }) => top >= 0 && bottom <= innerHeight)(one(arg).getBoundingClientRect())";
-            page.until("the term on the screen", shown, "[data-entry=quorum]");
-        });
-    }
+        page.go("#/glossary/quorum");
+        page.focus_on("[data-entry=quorum]");
+        let shown = "(({ top, bottom }) => top >= 0 && bottom <= innerHeight)(one(arg).getBoundingClientRect())";
+        page.until("the term on the screen", shown, "[data-entry=quorum]");
+    });
 }

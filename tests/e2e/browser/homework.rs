@@ -32,7 +32,6 @@ fn homework_has_no_hints_and_hands_in_a_call_without_judging_it() {
         page.see("[data-action=undo]:disabled");
         page.click("[data-action=give-up]");
         page.must_be_accessible("the reasons");
-        page.must_fit("the reasons");
         page.click(&format!("[data-choice={wrong}]"));
         page.read(".talk", "Your answer");
         page.see_no("[data-holds], [data-medal]");

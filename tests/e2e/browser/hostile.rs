@@ -16,33 +16,15 @@ fn assert_no_script_ran(page: &Page) {
 
 #[test]
 fn a_malformed_lesson_shows_an_error_and_the_site_keeps_working() {
-    let cases = [
-        (
-            "not JSON",
-            include_str!("../../malformed/lessons/not-json.json"),
-            include_str!("../../malformed/lessons/not-json.says"),
-        ),
-        (
-            "a newer format",
-            include_str!("../../malformed/lessons/newer-format.json"),
-            include_str!("../../malformed/lessons/newer-format.says"),
-        ),
-        (
-            "a bad predicate",
-            include_str!("../../malformed/lessons/unknown-predicate.json"),
-            include_str!("../../malformed/lessons/unknown-predicate.says"),
-        ),
-        (
-            "a bad start",
-            include_str!("../../malformed/lessons/impossible-start.json"),
-            include_str!("../../malformed/lessons/impossible-start.says"),
-        ),
-    ];
     visit("hostile-lessons", LAPTOP.still(), |page| {
         page.see(".hero");
         page.host_gives("/broken/en.md", "# A lesson\n\nAbout.\n\n## elect\n### Electing\nWords.\n");
-        for (what, json, message) in cases {
-            page.host_gives("/broken/lesson.json", json);
+        for what in ["not-json", "newer-format", "unknown-predicate", "impossible-start"] {
+            let [json, message] = ["json", "says"].map(|end| {
+                let file = format!("{}/../malformed/lessons/{what}.{end}", env!("CARGO_MANIFEST_DIR"));
+                std::fs::read_to_string(&file).expect(&file)
+            });
+            page.host_gives("/broken/lesson.json", &json);
             page.go("#/lesson/broken");
             page.read("body", message.trim());
             assert_no_script_ran(page);

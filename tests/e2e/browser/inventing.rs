@@ -46,7 +46,6 @@ fn rules_can_be_switched_off_and_the_ending_has_their_code() {
         page.read(".thought", "overwrote");
         press_main(page, "leave");
         page.read("[data-rule=numbers]", "Fencing token");
-        page.must_fit("the finished card");
         page.must_be_accessible("the finished card");
         page.click("[data-rule=numbers] [data-action=rule-code]");
         page.read("[data-rule=numbers] .source", "fn admits");

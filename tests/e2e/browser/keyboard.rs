@@ -31,12 +31,12 @@ fn a_learner_crashes_the_leader_and_forks_by_keyboard() {
         open_timeline(page);
         page.tab_to("[data-timeline]");
         while page.clock().event >= crash {
-            step_back(page);
+            step(page, "ArrowLeft");
         }
         page.node_is(&first.node, "up");
         assert_eq!(page.leader(), Some(first.clone()), "it was the leader before it crashed");
         while page.count(VOTE) == 0 {
-            step_back(page);
+            step(page, "ArrowLeft");
         }
         page.focus_on("[data-timeline]");
 
@@ -45,11 +45,9 @@ fn a_learner_crashes_the_leader_and_forks_by_keyboard() {
         let vote = vote.as_str().expect("an ID");
         page.press("Escape");
         page.see_no(".drawer");
-        page.tab_to(&format!("[data-message='{vote}']"));
-        page.press("Enter");
+        page.tab_and_enter(&format!("[data-message='{vote}']"));
         page.read(".aim", "Vote from");
-        page.tab_to("[data-move=drop]");
-        page.press("Enter");
+        page.tab_and_enter("[data-move=drop]");
         page.just_did(&format!("drop {vote}"));
         open_timeline(page);
         let fork = page.new_branch(branches + 1);
@@ -58,14 +56,12 @@ fn a_learner_crashes_the_leader_and_forks_by_keyboard() {
         page.press("k");
         page.see(".screen[data-playing=false]");
 
-        page.tab_to("[data-branch='0']");
-        page.press("Enter");
+        page.tab_and_enter("[data-branch='0']");
         page.see("[data-branch='0'][aria-pressed=true]");
         page.at_event(end);
         assert_eq!(page.leader(), Some(second), "the first run is unchanged");
         page.focus_on("[data-branch='0']");
-        page.tab_to(&format!("[data-branch='{}']", fork.id));
-        page.press("Enter");
+        page.tab_and_enter(&format!("[data-branch='{}']", fork.id));
         page.see(&format!("[data-branch='{}'][aria-pressed=true]", fork.id));
         page.node_is(&first.node, "up");
         assert_eq!(page.leader(), Some(third), "the fork is unchanged");
@@ -75,8 +71,7 @@ fn a_learner_crashes_the_leader_and_forks_by_keyboard() {
 /// Crashes a node with the button on its card, and returns the crash's event number.
 fn crash(page: &Page, node: &str) -> u64 {
     let button = format!("[data-node={node}] [data-move=crash]");
-    page.tab_to(&button);
-    page.press("Enter");
+    page.tab_and_enter(&button);
     page.node_is(node, "down");
     page.focus_on(&button);
     page.clock().event
@@ -88,18 +83,12 @@ fn open_timeline(page: &Page) {
     press_earlier(page, "[data-tab=timeline]");
 }
 
-fn step_back(page: &Page) {
-    let before = page.clock().event;
-    page.press("ArrowLeft");
-    page.at_event(before - 1);
-}
-
-/// Goes on by one event with the arrow key. Most steps of a lesson have no button for that.
+/// Moves the cursor by one event with an arrow key. Most steps of a lesson have no button for that.
 #[track_caller]
-pub fn step_forward(page: &Page) {
-    let before = page.clock().event;
-    page.press("ArrowRight");
-    page.at_event(before + 1);
+pub fn step(page: &Page, key: &str) {
+    let event = page.clock().event;
+    page.press(key);
+    page.at_event(if key == "ArrowLeft" { event - 1 } else { event + 1 });
 }
 
 /// Presses Enter on the main button, which has to keep the focus, until time stands still with `css` on the screen.
@@ -121,7 +110,7 @@ pub fn press_on_until(page: &Page, css: &str) {
 
 /// Tabs back to a control and presses it.
 #[track_caller]
-fn press_earlier(page: &Page, css: &str) {
+pub fn press_earlier(page: &Page, css: &str) {
     page.tab_back_to(css);
     page.press("Enter");
 }
@@ -242,25 +231,23 @@ fn the_whole_lesson_works_with_a_keyboard() {
 #[test]
 fn the_moves_of_cards_letters_and_links_work_with_a_keyboard() {
     visit("letters", LAPTOP.still(), |page| {
-        let select = |css: &str| press_earlier(page, css);
         let make = |css: &str| {
             let before = page.clock().event;
-            page.tab_to(css);
-            page.press("Enter");
+            page.tab_and_enter(css);
             page.at_event(before + 1);
             page.focus_on(".step-view *");
         };
         page.open_sandbox();
         page.tab_to(MAIN);
         for act in ["pause n1", "resume n1", "fire n1 election"] {
-            select("[data-node=n1] .tap");
+            press_earlier(page, "[data-node=n1] .tap");
             make(&format!(".narration [data-act='{act}']"));
         }
-        select("[data-message='n1>n2 RequestVote#1']");
+        press_earlier(page, "[data-message='n1>n2 RequestVote#1']");
         make("[data-act='duplicate n1>n2 RequestVote#1']");
-        select("[data-message='n1>n3 RequestVote#1']");
+        press_earlier(page, "[data-message='n1>n3 RequestVote#1']");
         make("[data-move=drop]");
-        select("[data-node=n1] .tap");
+        press_earlier(page, "[data-node=n1] .tap");
         page.tab_to("[name=link]");
         page.press("ArrowDown");
         page.at_event(6);
@@ -315,8 +302,7 @@ fn shortcuts_work_after_clicks_but_not_in_text_fields() {
         page.see(".screen[data-playing=true]");
         page.press("Space");
         page.see(".screen[data-playing=false]");
-        page.open_drawer("state");
-        page.click("[data-inspect=n2]");
+        page.inspect("n2");
         page.press("Home");
         page.at_event(0);
         page.press("ArrowRight");
@@ -370,7 +356,7 @@ fn a_number_opens_a_lessons_details_with_that_node() {
         page.go("lessons/raft-election/?edition=1");
         page.see("[data-node=n3]");
         page.press("3");
-        step_forward(page);
+        step(page, "ArrowRight");
         page.see("[data-inspect=n3][aria-pressed=true]");
     });
 }

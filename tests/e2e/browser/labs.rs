@@ -74,6 +74,13 @@ pub fn wait_for_two_holders(page: &Page) {
     page.until("two clients with the lock", &format!("{holders}.length === 2"), Value::Null);
 }
 
+/// Watches the failed run up to its violation.
+pub fn watch_two_holders(page: &Page) {
+    page.hurry();
+    page.click("[data-action=watch]");
+    wait_for_two_holders(page);
+}
+
 pub fn choose(page: &Page, action: &str) {
     page.click("[data-action=more]");
     page.click(&format!("[data-action={action}]"));
@@ -90,9 +97,7 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         page.click("[data-hint]");
         page.read("[data-hint-words]", "you don’t need a queue");
         page.must_be_accessible("a failed test");
-        page.hurry();
-        page.click("[data-action=watch]");
-        wait_for_two_holders(page);
+        watch_two_holders(page);
 
         test(page, SOLUTION, "All 15 tests passed");
         page.read(".story, [data-notice]", "With your new code, the run on the stage differs");
@@ -109,11 +114,8 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         page.click("[data-action=run-tests]");
         page.see("[data-status=failed] .why");
         page.use_menu("hand-in");
-        page.click("[name=student]");
-        page.type_in("Ada");
-        page.download_into(&hand_ins);
-        page.click("[data-action=download-hand-in]");
-        let ada = page.downloaded(&hand_ins.join("lab-lock-Ada.json"));
+        page.type_into("[name=student]", "Ada");
+        let ada = page.download("[data-action=download-hand-in]", &hand_ins.join("lab-lock-Ada.json"));
         fs::write(hand_ins.join("bob.json"), ada.replace("this.disk", "this.memory").replace("Ada", "Bob"))
             .expect("written");
 
@@ -271,9 +273,7 @@ fn a_watched_run_names_its_violation_where_it_stops() {
         open_short_lab(page);
         page.click("[data-action=run-tests]");
         wait_for_results(page);
-        page.hurry();
-        page.click("[data-action=watch]");
-        wait_for_two_holders(page);
+        watch_two_holders(page);
         page.read(".step-view > :not(.workshop)", "both hold the lock");
     });
 }
@@ -330,7 +330,6 @@ fn shared_code_is_shown_before_it_runs_and_does_not_replace_your_own() {
     visit("lab-link", PHONE.still(), |page| {
         open_short_lab(page);
         test(page, &format!("// From Ada\n{SOLUTION}"), "All 2 tests passed");
-        page.must_fit("the workshop");
         page.must_be_accessible("the workshop");
         let link = page.link();
         page.value("localStorage.setItem(arg, '// My own')", STORED);

@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
-use crate::keyboard::step_forward;
+use crate::keyboard::step;
 
 const ENGLISH: [&str; 10] = [
     include_str!("../../../crates/core/scene/locales/en.ftl"),
@@ -90,9 +90,7 @@ fn switching_to_an_added_language_keeps_the_run() {
         serve_languages(page);
         page.reload();
         page.open_sandbox();
-        for _ in 0..4 {
-            page.forward();
-        }
+        page.forward_by(4);
         page.act("crash n2");
         page.node_is("n2", "down");
         page.back();
@@ -156,8 +154,8 @@ fn an_untranslated_lesson_says_that_it_is_in_english() {
         page.go("#/lesson/raft-election");
         page.reload();
         page.see("[data-step=first-leader]");
-        step_forward(page);
-        step_forward(page);
+        step(page, "ArrowRight");
+        step(page, "ArrowRight");
         let clock = page.clock();
         choose(page, "eo");
         page.read(

@@ -141,7 +141,6 @@ fn a_frame_and_a_zoomed_projector_have_the_stage_next_to_the_text() {
             prepare(page);
             wait_for_stop(page);
             must_be_readable(page);
-            page.must_fit("the lesson");
             page.must_be_accessible("the lesson");
             assert_eq!(page.count("[data-action=exit][target=_blank]"), u64::from(!query.is_empty()));
         });

@@ -89,8 +89,7 @@ fn a_stuck_step_can_be_restarted() {
         next(page, "one-leader-a-term");
         answer(page, "never");
         next(page, "crash-the-leader");
-        page.open_drawer("state");
-        page.click("[data-inspect=n3]");
+        page.inspect("n3");
         page.click(".acts [data-act='wipe n3']");
         page.node_is("n3", "down");
         page.click("[data-action=close-drawer]");

@@ -8,9 +8,7 @@ use crate::sandbox::press;
 /// Steps a few events into an election, so that messages are in flight.
 fn start_election(page: &Page) {
     page.open_sandbox();
-    for _ in 0..4 {
-        page.forward();
-    }
+    page.forward_by(4);
 }
 
 /// Stops the clock, and opens the list of everything that can happen.
@@ -54,7 +52,6 @@ fn actions_can_be_chosen_with_a_mouse() {
         let before = page.digest();
         list_actions(page);
         assert_eq!(page.digest(), before, "switching changes nothing");
-        page.must_fit("manual mode");
         page.must_be_accessible("manual mode");
 
         // Choosing the next scheduled event advances the clock. Anything else happens immediately, as a manual action.
@@ -134,8 +131,7 @@ fn actions_can_be_chosen_with_a_keyboard() {
             "all('.action').length > 0 && all('.action .label').every(l => l.textContent.includes('crash n2'))",
             Value::Null,
         );
-        page.tab_to("[data-choice='crash n2']");
-        page.press("Enter");
+        page.tab_and_enter("[data-choice='crash n2']");
         page.just_did("crash n2");
         page.press("m");
         page.see_no(".actions");
@@ -145,12 +141,8 @@ fn actions_can_be_chosen_with_a_keyboard() {
 #[test]
 fn the_stage_and_the_action_list_both_fit_on_a_phone() {
     visit("manual-phone", PHONE.still(), |page| {
-        page.open_sandbox();
-        for _ in 0..4 {
-            page.forward();
-        }
+        start_election(page);
         list_actions(page);
-        page.must_fit("manual mode on a phone");
         page.must_be_accessible("manual mode on a phone");
         let heights = page.value("[one('.scene').clientHeight, one('.actions').clientHeight]", Value::Null);
         let height = |at: usize| heights[at].as_f64().unwrap_or_default();

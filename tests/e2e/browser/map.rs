@@ -1,6 +1,6 @@
 //! The lesson map on the start page: the next lesson, progress, topics, tracks, incidents and keyboard use.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use serde_json::{Value, json};
 
 use crate::walk;
@@ -81,8 +81,7 @@ fn the_map_shows_progress_and_the_next_lesson() {
         page.read(".hero .go .btn.primary", "Continue “");
 
         // After a reset on its card, a different lesson is next.
-        page.tab_to("[data-card=redis-lock] [data-action=forget]");
-        page.press("Enter");
+        page.tab_and_enter("[data-card=redis-lock] [data-action=forget]");
         page.see("[data-path=invent-paxos].next");
         page.focus_on("[data-card=redis-lock] [data-action=undo]");
         page.press("Enter");
@@ -191,15 +190,12 @@ fn the_map_works_with_a_keyboard() {
 
 #[test]
 fn the_map_fits_a_phone() {
-    for screen in [PHONE, PHONE.dark()] {
-        visit("map-phone", screen.still(), |page| {
-            mark_done(page, "raft-election", Some(3));
-            page.go("");
-            page.see(&format!("{ELECTION} [data-action=forget]"));
-            page.must_fit("the map on a phone");
-            page.must_be_accessible("the map on a phone");
-        });
-    }
+    visit_each("map-phone", [PHONE, PHONE.dark()], |page| {
+        mark_done(page, "raft-election", Some(3));
+        page.go("");
+        page.see(&format!("{ELECTION} [data-action=forget]"));
+        page.must_be_accessible("the map on a phone");
+    });
 }
 
 /// Adding a lesson only takes a folder and an entry in `index.json`.

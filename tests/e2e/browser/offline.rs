@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, time::Duration};
 use quorum_e2e::{Failure, LAPTOP, Page, visit};
 use serde_json::Value;
 
-use crate::{keyboard::step_forward, walk::walk_from_start_page};
+use crate::{keyboard::step, walk::walk_from_start_page};
 
 /// The manifest is in the site's root, and every page links to it.
 const IS_STORED: &str = "(caches.match(new URL(arg, one('link[rel=manifest]').href))
@@ -209,12 +209,12 @@ fn an_update_waits_until_the_lesson_is_closed_and_keeps_the_offline_copy() {
         first_visit(page, "");
         page.go("lessons/raft-election/?edition=1");
         page.until("the offline copy", "quorumSite.offline?.state", Value::Null);
-        step_forward(page);
+        step(page, "ArrowRight");
         let old = page.value("quorumSite.programs", Value::Null);
         page.host_updates();
         page.value("document.dispatchEvent(new Event('visibilitychange'))", Value::Null);
         page.until("the new version", "quorumSite.offline.outdated", Value::Null);
-        step_forward(page);
+        step(page, "ArrowRight");
         page.at_event(2);
         page.see_no("[data-action=update]");
 

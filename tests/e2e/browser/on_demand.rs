@@ -45,8 +45,7 @@ fn details_that_could_not_be_downloaded_say_so_and_work_on_the_next_try() {
         page.host_loses(Some(DETAILS));
         page.expect_in_console("the server answered 404");
         page.go(PAGE_WITH_DRAWER);
-        page.click("[data-action=lesson-menu]");
-        page.click("[data-action=share]");
+        page.use_menu("share");
         page.read(".page-toast .toast", "Check your connection");
         page.click(".page-toast .icon-btn");
         page.click("[data-action=details]");
@@ -83,9 +82,7 @@ fn a_problem_set_downloads_its_diagram_while_the_student_types_their_name() {
         page.go("lessons/problems-time/");
         let has_arrived = "performance.getEntriesByType('resource').some(entry => entry.name.endsWith(arg))";
         page.until("the download", has_arrived, DETAILS);
-        page.click("[name=student]");
-        page.type_in("Ada");
-        page.press("Enter");
+        crate::class::enter_name(page, "Ada");
         page.see(".scene [data-open-view=space-time] svg");
     });
 }

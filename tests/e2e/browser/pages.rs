@@ -1,6 +1,6 @@
 //! The prerendered pages are readable without WebAssembly, and the live page replaces them without a layout shift.
 
-use quorum_e2e::{LAPTOP, PHONE, visit};
+use quorum_e2e::{LAPTOP, PHONE, visit, visit_each};
 use serde_json::Value;
 
 const POSITIONS: &str = "all(arg).filter(visible).map(element => {
@@ -22,26 +22,23 @@ fn the_text_shows_without_webassembly_and_does_not_shift() {
         ("lessons/raft-replication/", "Raft", LESSON_TEXTS),
         ("glossary/", "Glossary", "h1, dt"),
     ];
-    for screen in [LAPTOP, PHONE] {
-        visit("pages", screen.still(), |page| {
-            page.expect_in_console("engine");
-            for (path, title, texts) in pages {
-                page.host_loses(Some(".wasm"));
-                page.go(path);
-                page.see("#static h1");
-                page.read("title", title);
-                page.must_fit(path);
-                page.must_be_accessible(path);
-                assert_eq!(page.value("fetch(one(arg).content).then(got => got.ok)", "[property='og:image']"), true);
-                let before = page.value(POSITIONS, texts);
-                assert!(before[1].is_array(), "/{path} lacks texts: {before}");
-                page.host_loses(None);
-                page.reload();
-                page.see_no("#static");
-                assert_eq!(page.value(POSITIONS, texts), before, "/{path}");
-            }
-        });
-    }
+    visit_each("pages", [LAPTOP, PHONE], |page| {
+        page.expect_in_console("engine");
+        for (path, title, texts) in pages {
+            page.host_loses(Some(".wasm"));
+            page.go(path);
+            page.see("#static h1");
+            page.read("title", title);
+            page.must_be_accessible(path);
+            assert_eq!(page.value("fetch(one(arg).content).then(got => got.ok)", "[property='og:image']"), true);
+            let before = page.value(POSITIONS, texts);
+            assert!(before[1].is_array(), "/{path} lacks texts: {before}");
+            page.host_loses(None);
+            page.reload();
+            page.see_no("#static");
+            assert_eq!(page.value(POSITIONS, texts), before, "/{path}");
+        }
+    });
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! A partition is drawn as one wall between its sides. Servers can cross it.
 
-use quorum_e2e::{LAPTOP, PHONE, visit};
+use quorum_e2e::{LAPTOP, PHONE, visit, visit_each};
 use serde_json::Value;
 
 use crate::{story::open_in_sandbox, walk::perform};
@@ -12,21 +12,19 @@ const SIDES: &str = "all('.brick-wall').length === 1 && [true, false].map(isLeft
 
 #[test]
 fn cut_links_become_one_wall_once_they_separate_two_sides() {
-    for (screen, name) in [(LAPTOP, "partition"), (PHONE, "partition-phone")] {
-        visit(name, screen.still(), |page| {
-            page.open_sandbox();
-            for link in ["n1|n3", "n1|n4", "n1|n5", "n2|n3", "n2|n4", "n2|n5"] {
-                page.see_no(".brick-wall");
-                page.act(&format!("cut {link}"));
-            }
-            assert_eq!(page.until("a wall", SIDES, Value::Null), "n1 n2 | n3 n4 n5");
-            assert_eq!(page.count(".scissors, [data-status=deaf]"), 0, "individual links aren't marked");
-            page.must_be_accessible("a partition");
-            page.click("[data-move=split]");
-            page.at_event(12);
-            page.see_no(".brick-wall, .scissors, [data-status=deaf]");
-        });
-    }
+    visit_each("partition", [LAPTOP, PHONE], |page| {
+        page.open_sandbox();
+        for link in ["n1|n3", "n1|n4", "n1|n5", "n2|n3", "n2|n4", "n2|n5"] {
+            page.see_no(".brick-wall");
+            page.act(&format!("cut {link}"));
+        }
+        assert_eq!(page.until("a wall", SIDES, Value::Null), "n1 n2 | n3 n4 n5");
+        assert_eq!(page.count(".scissors, [data-status=deaf]"), 0, "individual links aren't marked");
+        page.must_be_accessible("a partition");
+        page.click("[data-move=split]");
+        page.at_event(12);
+        page.see_no(".brick-wall, .scissors, [data-status=deaf]");
+    });
 }
 
 #[test]
@@ -36,8 +34,7 @@ fn an_isolated_server_can_be_reconnected_by_keyboard() {
         page.act("isolate n2");
         page.node_is("n2", "isolated");
         page.tab_to(".way-on [data-main]");
-        page.tab_back_to("[data-node=n2] [data-move=isolate]");
-        page.press("Enter");
+        crate::keyboard::press_earlier(page, "[data-node=n2] [data-move=isolate]");
         page.just_did("rejoin n2");
         page.node_is("n2", "up");
     });

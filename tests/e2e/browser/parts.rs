@@ -4,9 +4,12 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::{Value, json};
 
-use crate::walk::{
-    perform,
-    screen::{go_on_until, wait_for_stop},
+use crate::{
+    keyboard::step,
+    walk::{
+        perform,
+        screen::{go_on_until, wait_for_stop},
+    },
 };
 
 const JSON: &str = include_str!("../../fixtures/lessons/try-it/lesson.json");
@@ -20,13 +23,6 @@ fn open_at(page: &Page, step: &str, done: &[&str]) {
     page.store("quorum.progress.try-it", &progress);
     page.go("#/lesson/try-it");
     page.see(&format!("[data-step={step}] .seat"));
-}
-
-/// Moves the cursor by one event with an arrow key.
-fn step(page: &Page, key: &str) {
-    let event = page.clock().event;
-    page.press(key);
-    page.at_event(if key == "ArrowLeft" { event - 1 } else { event + 1 });
 }
 
 #[test]
@@ -87,7 +83,6 @@ fn a_phone_shows_notes_above_the_stage() {
         page.see("[data-node=n3]");
         let is_above = "one('.thought').getBoundingClientRect().bottom <= one('.scene').getBoundingClientRect().top";
         assert_eq!(page.value(is_above, Value::Null), true);
-        page.must_fit("a note on a phone");
         page.must_be_accessible("a note on a phone");
     });
 }
@@ -152,8 +147,7 @@ fn a_step_only_offers_the_controls_it_allows() {
         page.see("[data-node=n2] [data-move=fire]:enabled");
         page.must_be_accessible("a card with restricted controls");
         page.press("x");
-        page.open_drawer("state");
-        page.click("[data-inspect=n2]");
+        page.inspect("n2");
         page.see(".acts [data-act='fire n2 election']");
         page.see_no(".acts [data-act='crash n2']");
         page.at_event(0);

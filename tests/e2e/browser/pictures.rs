@@ -1,6 +1,6 @@
 //! The protocols' pictures and the recap: moves by mouse and keyboard, recalled events, and accessibility.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use quorum_lesson::edition_folder;
 use serde_json::Value;
 
@@ -34,68 +34,58 @@ fn open(page: &Page, (lesson, edition): Edition) {
 
 #[test]
 fn figure_8_is_won_on_the_cards_and_its_recap_shows_earlier_events() {
-    for screen in [LAPTOP, PHONE.dark()] {
-        visit("picture-figure-8", screen.still(), |page| {
-            let tickets = |css: &str| page.count(&format!(".seat {css}[data-item='put x 1']"));
-            open(page, FIGURE_8);
-            assert_eq!(tickets(".thing"), 4);
-            perform(page, "crash n1");
-            perform(page, "restart n5");
-            go_on_until(page, "the win", "one('[data-outcome=won]') != null");
-            page.see("[data-stake=write].broken");
-            assert_eq!((tickets(".thing"), tickets("[data-state=lost]")), (4, 3));
-            page.read(".thought", "overwrote her write");
-            page.open_drawer("story");
-            page.see(".recap");
-            page.must_be_accessible("the cards with their recap");
+    visit_each("picture-figure-8", [LAPTOP, PHONE.dark()], |page| {
+        let tickets = |css: &str| page.count(&format!(".seat {css}[data-item='put x 1']"));
+        open(page, FIGURE_8);
+        assert_eq!(tickets(".thing"), 4);
+        perform(page, "crash n1");
+        perform(page, "restart n5");
+        go_on_until(page, "the win", "one('[data-outcome=won]') != null");
+        page.see("[data-stake=write].broken");
+        assert_eq!((tickets(".thing"), tickets("[data-state=lost]")), (4, 3));
+        page.read(".thought", "overwrote her write");
+        page.open_drawer("story");
+        page.see(".recap");
+        page.must_be_accessible("the cards with their recap");
 
-            page.click(".recap li:first-child button");
-            page.node_is("n5", "down");
-            page.see(".recap li:first-child [aria-pressed=true]");
-            assert_eq!((tickets("[data-state=lost]"), page.count(".stake.broken")), (0, 0));
-            page.click(".recap li:first-child button");
-            page.node_is("n5", "up");
-            page.see("[data-stake=write].broken");
-        });
-    }
+        page.click(".recap li:first-child button");
+        page.node_is("n5", "down");
+        page.see(".recap li:first-child [aria-pressed=true]");
+        assert_eq!((tickets("[data-state=lost]"), page.count(".stake.broken")), (0, 0));
+        page.click(".recap li:first-child button");
+        page.node_is("n5", "up");
+        page.see("[data-stake=write].broken");
+    });
 }
 
 #[test]
 fn a_pictures_nodes_are_selected_by_mouse_and_by_keyboard() {
-    for screen in [LAPTOP, PHONE.dark()] {
-        visit("picture-cards", screen.still(), |page| {
-            page.open_ready_sandbox("load-balancer");
-            page.click(".subject [data-node=n2] .tap");
-            page.click(".narration [data-act='crash n2']");
-            page.see(".subject [data-node=n2][data-status=down]");
-            page.tab_back_to(".subject [data-node=n3] .tap");
-            page.press("Enter");
-            page.tab_back_to(".narration [data-act='pause n3']");
-            page.press("Enter");
-            page.see(".subject [data-node=n3][data-status=paused]");
-        });
-    }
+    visit_each("picture-cards", [LAPTOP, PHONE.dark()], |page| {
+        page.open_ready_sandbox("load-balancer");
+        page.click(".subject [data-node=n2] .tap");
+        page.click(".narration [data-act='crash n2']");
+        page.see(".subject [data-node=n2][data-status=down]");
+        crate::keyboard::press_earlier(page, ".subject [data-node=n3] .tap");
+        crate::keyboard::press_earlier(page, ".narration [data-act='pause n3']");
+        page.see(".subject [data-node=n3][data-status=paused]");
+    });
 }
 
 #[test]
 #[ignore = "takes over 15 seconds"]
 fn every_kind_of_picture_is_accessible() {
-    for screen in [LAPTOP.dark(), PHONE.chinese()] {
-        visit("picture-kinds", screen.still(), |page| {
-            for edition @ (lesson, number) in ON_SEATS.into_iter().chain(DRAWN) {
-                open(page, edition);
-                page.must_fit(lesson);
-                page.must_be_accessible(lesson);
-                open_in_sandbox(page, &edition_folder(lesson, number), 0);
-                if DRAWN.contains(&edition) {
-                    page.open_view("picture");
-                    page.see(".drawer .subject [data-node]");
-                }
-                page.must_fit(&format!("{lesson} in the sandbox"));
-                page.must_be_accessible(&format!("{lesson} in the sandbox"));
+    visit_each("picture-kinds", [LAPTOP.dark(), PHONE.chinese()], |page| {
+        for edition @ (lesson, number) in ON_SEATS.into_iter().chain(DRAWN) {
+            open(page, edition);
+            page.must_be_accessible(lesson);
+            open_in_sandbox(page, &edition_folder(lesson, number), 0);
+            if DRAWN.contains(&edition) {
+                page.open_view("picture");
+                page.see(".drawer .subject [data-node]");
             }
-        });
-    }
+            page.must_be_accessible(&format!("{lesson} in the sandbox"));
+        }
+    });
 }
 
 #[test]

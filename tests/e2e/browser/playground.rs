@@ -32,7 +32,6 @@ fn a_new_server_takes_one_arc_but_changes_most_remainders() {
         open(page, "#/lesson/modulo-vs-ring?step=thousand-keys");
         let (gains, moved) = effect(page, || page.tap(".servers .outside"));
         assert!(moved > 0 && gains == [-moved, 0, 0, 0, moved], "{gains:?}");
-        page.must_fit("the ring");
         page.must_be_accessible("the ring");
         page.tap("[data-view=play-modulo]");
         page.see("[data-view-id=play-modulo]");

@@ -2,11 +2,11 @@
 
 use std::{fs, path::PathBuf};
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 
 use crate::{
     class::{empty_folder, quorum},
-    labs::{wait_for_results, wait_for_two_holders},
+    labs::{wait_for_results, watch_two_holders},
     servers::Server,
 };
 
@@ -52,26 +52,23 @@ fn the_lab_shows_the_api_in_the_chosen_language() {
 fn a_failing_run_opens_without_its_program() {
     let folder = project("recorded-program");
     quorum(&folder, &["node", "test", "--lesson", "lab-lock", "--", "python3", "server.py"]);
-    for (name, screen) in [("recorded-program", LAPTOP), ("recorded-program-phone", PHONE)] {
-        visit(name, screen.still(), |page| {
-            page.go("#/history");
-            page.read("main", "Drop a history");
-            page.drop_paths(&[&folder.join("violation.json")]);
-            page.read(".listing", "── server.py ──");
-            page.click("[data-action=run-code]");
-            page.read(".scene, .story", "holds");
-            page.show("Code");
-            page.read(".workshop .why", "both hold the lock");
-            follow_first_line(page, "self.reply(");
-            page.must_fit("a recorded program");
-            page.must_be_accessible("a recorded program");
-            page.click(".code-recap details [data-action=show-event]");
-            page.at_event(1);
-            page.show("Code");
-            page.click("[data-action=rewind]");
-            page.at_event(0);
-        });
-    }
+    visit_each("recorded-program", [LAPTOP, PHONE], |page| {
+        page.go("#/history");
+        page.read("main", "Drop a history");
+        page.drop_paths(&[&folder.join("violation.json")]);
+        page.read(".listing", "── server.py ──");
+        page.click("[data-action=run-code]");
+        page.read(".scene, .story", "holds");
+        page.show("Code");
+        page.read(".workshop .why", "both hold the lock");
+        follow_first_line(page, "self.reply(");
+        page.must_be_accessible("a recorded program");
+        page.click(".code-recap details [data-action=show-event]");
+        page.at_event(1);
+        page.show("Code");
+        page.click("[data-action=rewind]");
+        page.at_event(0);
+    });
 }
 
 #[test]
@@ -83,9 +80,7 @@ fn a_served_program_is_tested_again_when_it_changes() {
     visit("live-program", LAPTOP.still(), |page| {
         page.go_to(&format!("{}#/lesson/lab-lock", server.address));
         page.read("[data-test=several-clients][data-status=failed]", "both hold the lock");
-        page.hurry();
-        page.click("[data-action=watch]");
-        wait_for_two_holders(page);
+        watch_two_holders(page);
         save("if if");
         page.read(".workshop .tests", "SyntaxError");
         save(SOLUTION);

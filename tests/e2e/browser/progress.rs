@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
 
-use crate::walk::screen::{answer, go_on_until, press_main};
+use crate::walk::screen::{answer, leave_step, play_step};
 
 const KEY: &str = "quorum.progress.raft-election";
 const CARD: &str = "[data-card=raft-election]";
@@ -11,20 +11,6 @@ const CARD: &str = "[data-card=raft-election]";
 /// Reads a key from local storage.
 fn stored(page: &Page, key: &str) -> Option<String> {
     page.value("localStorage.getItem(arg)", key).as_str().map(str::to_owned)
-}
-
-fn store(page: &Page, text: &str) {
-    page.value("localStorage.setItem(arg[0], arg[1])", serde_json::json!([KEY, text]));
-}
-
-/// Plays the open step to its end.
-fn play_step(page: &Page) {
-    go_on_until(page, "the end of the step", "main === 'leave'");
-}
-
-fn leave_step(page: &Page) {
-    play_step(page);
-    press_main(page, "leave");
 }
 
 /// Completes the lesson's first two steps.
@@ -69,7 +55,7 @@ fn progress_survives_a_reload_and_a_closed_tab() {
 fn a_wrong_first_answer_survives_a_reload() {
     visit("progress-first-answer", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-election?edition=1");
-        store(page, r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#);
+        page.store(KEY, r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#);
         page.reload();
         page.see("[data-step=one-leader-a-term]");
         answer(page, "timers");
@@ -89,7 +75,7 @@ fn two_tabs_do_not_overwrite_each_others_progress() {
         complete_two_steps(page);
         // Meanwhile another tab went further.
         let further = r#"{"format":2,"done":["first-leader","one-leader-a-term","crash-the-leader","split-vote"],"open":"cut-off-a-minority"}"#;
-        store(page, further);
+        page.store(KEY, further);
         leave_step(page);
         page.see("[data-step=crash-the-leader]");
         play_step(page);
@@ -104,7 +90,7 @@ fn two_tabs_do_not_overwrite_each_others_progress() {
 fn the_lesson_list_shows_progress_from_another_tab() {
     visit("progress-heard", LAPTOP.still(), |page| {
         page.see(".units a");
-        store(page, r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#);
+        page.store(KEY, r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#);
         // The browser sends this event to every tab except the one that wrote.
         page.value("dispatchEvent(new StorageEvent('storage'))", Value::Null);
         page.read(CARD, "step 2 of 10");
@@ -116,13 +102,13 @@ fn the_lesson_list_shows_progress_from_another_tab() {
 fn older_progress_is_read() {
     visit("progress-older", LAPTOP.still(), |page| {
         page.see(".units a");
-        store(page, r#"{"step":2,"done":2,"of":8}"#);
+        page.store(KEY, r#"{"step":2,"done":2,"of":8}"#);
         page.reload();
         page.read(CARD, "step 3 of 10");
         page.go("#/lesson/raft-election?edition=1");
         page.see("[data-step=crash-the-leader]");
 
-        store(page, r#"{"format":2,"done":["first-leader","heal","gone-by-now"],"open":"gone-by-now"}"#);
+        page.store(KEY, r#"{"format":2,"done":["first-leader","heal","gone-by-now"],"open":"gone-by-now"}"#);
         page.reload();
         page.see("[data-step=one-leader-a-term][data-done=false]");
         page.see(".steps .done [data-go-step=heal]:enabled");
@@ -141,11 +127,10 @@ fn a_reset_from_the_card_can_be_undone() {
         page.see(".units a");
         page.see_no("[data-action=forget]");
         let text = r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#;
-        store(page, text);
+        page.store(KEY, text);
         page.reload();
         page.read(CARD, "step 2 of 10");
-        page.tab_to(&format!("{CARD} [data-action=forget]"));
-        page.press("Enter");
+        page.tab_and_enter(&format!("{CARD} [data-action=forget]"));
         page.read(CARD, " min");
         page.read(CARD, "Your progress has been reset.");
         assert_eq!(stored(page, KEY), None);
@@ -164,23 +149,20 @@ fn a_reset_from_the_card_can_be_undone() {
 #[test]
 fn starting_a_lesson_over_asks_for_confirmation() {
     visit("progress-started-over", LAPTOP.still(), |page| {
+        let ask_to_forget = || {
+            crate::keyboard::press_earlier(page, "[data-action=lesson-menu]");
+            page.tab_and_enter("[data-action=forget]");
+        };
         complete_two_steps(page);
-        page.tab_back_to("[data-action=lesson-menu]");
-        page.press("Enter");
-        page.tab_to("[data-action=forget]");
-        page.press("Enter");
+        ask_to_forget();
         page.read("dialog[open]", "This deletes your progress");
         page.press("Escape");
         page.see_no("dialog");
         page.focus_on("[data-action=lesson-menu]");
         page.see("[data-step=one-leader-a-term][data-done=true]");
 
-        page.tab_back_to("[data-action=lesson-menu]");
-        page.press("Enter");
-        page.tab_to("[data-action=forget]");
-        page.press("Enter");
-        page.tab_to("[data-action=start-over]");
-        page.press("Enter");
+        ask_to_forget();
+        page.tab_and_enter("[data-action=start-over]");
         page.see_no("dialog");
         page.see("[data-step=first-leader][data-done=false]");
         page.focus_on("[data-step=first-leader] :is(.aim, [data-main])");
@@ -202,7 +184,7 @@ fn corrupt_progress_is_reported_and_backed_up() {
     visit("progress-damaged", LAPTOP.still(), |page| {
         page.see(".units a");
         let damaged = r#"{"format":2,"done":["first-leader""#;
-        store(page, damaged);
+        page.store(KEY, damaged);
         page.store("quorum.progress.lab-lock", damaged);
         page.reload();
         page.read("[data-card=lab-lock] .note", "can’t be read");
@@ -218,7 +200,7 @@ fn corrupt_progress_is_reported_and_backed_up() {
         assert!(stored(page, KEY).is_some_and(|text| text.contains("one-leader-a-term")));
 
         // A second corrupt value doesn't overwrite the first backup.
-        store(page, "more damage");
+        page.store(KEY, "more damage");
         page.reload();
         complete_two_steps(page);
         assert_eq!(stored(page, BACKUP_KEY).as_deref(), Some(damaged));

@@ -8,8 +8,7 @@ use serde_json::Value;
 fn the_inspector_shows_what_changed() {
     visit("inspector-changes", LAPTOP.still(), |page| {
         page.open_sandbox();
-        page.open_drawer("state");
-        page.click("[data-inspect=n2]");
+        page.inspect("n2");
         page.click(".acts [data-act='fire n2 election']");
         page.just_did("fire n2 election");
         page.read(".row.step[data-field=role] del", "follower");
@@ -29,9 +28,7 @@ fn the_event_list_seeks_filters_and_runs_events() {
     visit("event-list", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.open_drawer("state");
-        for _ in 0..9 {
-            page.forward();
-        }
+        page.forward_by(9);
         page.click(".event[data-event='5']");
         page.at_event(5);
         page.see(".event[data-event='5'][aria-current=step]");
@@ -39,8 +36,7 @@ fn the_event_list_seeks_filters_and_runs_events() {
 
         page.click(".event[data-event='9']");
         page.at_event(9);
-        page.click("[data-filter]");
-        page.type_in("fire");
+        page.type_into("[data-filter]", "fire");
         page.until(
             "only matching events",
             "all('.event').length > 0 && all('.event .label').every(label => label.textContent.includes('fire'))",
@@ -48,9 +44,7 @@ fn the_event_list_seeks_filters_and_runs_events() {
         );
         page.type_in("zzz");
         page.read(".events", "No matching events.");
-        for _ in 0.."firezzz".len() {
-            page.press("Backspace");
-        }
+        page.press_repeatedly("Backspace", "firezzz".len() as u32);
         let label = page.text(".event.next .label");
         page.click(".event.next");
         page.at_event(10);

@@ -1,19 +1,15 @@
 //! The hash ring view and the consistent hashing charts, including a handover in progress.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use serde_json::Value;
 
 use crate::{
     story::open_in_sandbox,
-    walk::screen::{answer, go_on_until, press_main, wait_for_stop},
+    walk::screen::{answer, leave_step, play_step, wait_for_stop},
 };
 
 const MODULO: &str = "editions/1/modulo-vs-ring";
 const BEFORE_ONE_LESS: [&str; 6] = ["nobody-is-asked", "one-more", "monotone", "the-circle", "leave", "one-more-again"];
-
-fn finish_step(page: &Page) {
-    go_on_until(page, "the end of the step", "main === 'leave'");
-}
 
 /// Opens a consistent hashing sandbox and stores two keys.
 fn store_two_keys(page: &Page) {
@@ -51,7 +47,6 @@ fn the_ring_shows_owners_and_handovers() {
         let row = "all('[data-ring=keys] tbody tr').find(row => row.cells[0].textContent.trim() === 'x').cells[2].textContent.split(' ').length";
         assert_eq!(page.value(row, Value::Null).as_u64(), Some(1 + copies), "one dot per further replica");
         page.see(".ring-view .ring-strip.own-1");
-        page.must_fit("the ring");
         page.must_be_accessible("the ring");
 
         // A node joins. Its ranges are pale until the handover is complete.
@@ -80,27 +75,22 @@ fn the_ring_shows_owners_and_handovers() {
 #[test]
 #[ignore = "takes over 15 seconds"]
 fn a_phone_shows_the_ring_and_the_bar_chart() {
-    for screen in [PHONE, PHONE.dark()] {
-        visit("ring-phone", screen.still(), |page| {
-            store_two_keys(page);
-            page.must_fit("the ring on a phone");
-            page.must_be_accessible("the ring on a phone");
-            check_bar_chart(page);
-        });
-    }
+    visit_each("ring-phone", [PHONE, PHONE.dark()], |page| {
+        store_two_keys(page);
+        page.must_be_accessible("the ring on a phone");
+        check_bar_chart(page);
+    });
 }
 
 #[test]
 fn the_bar_chart_matches_its_table() {
-    for screen in [LAPTOP, LAPTOP.dark()] {
-        visit("bars", screen.still(), |page| {
-            store_two_keys(page);
-            check_bar_chart(page);
-            page.open_view("moved");
-            page.see("[data-open-view=moved] [data-chart]");
-            page.must_be_accessible("moved keys");
-        });
-    }
+    visit_each("bars", [LAPTOP, LAPTOP.dark()], |page| {
+        store_two_keys(page);
+        check_bar_chart(page);
+        page.open_view("moved");
+        page.see("[data-open-view=moved] [data-chart]");
+        page.must_be_accessible("moved keys");
+    });
 }
 
 /// Checks the chart of keys per node.
@@ -111,7 +101,6 @@ fn check_bar_chart(page: &Page) {
     const HAS_LABELS: &str =
         "all('[data-chart] tbody th').every(name => one('.plot').textContent.includes(name.textContent))";
     assert_eq!(page.value(HAS_LABELS, Value::Null), true, "every bar has its name");
-    page.must_fit("bars");
     page.must_be_accessible("bars");
 }
 
@@ -122,8 +111,7 @@ fn a_new_step_returns_to_its_first_view() {
         page.click(".subjects [data-view=holdings]");
         page.see("[data-open-view=holdings]");
         page.full_speed();
-        finish_step(page);
-        press_main(page, "leave");
+        leave_step(page);
         page.see("[data-step=who-inherits] [data-open-view=ring] [data-key=p]");
     });
 }
@@ -153,12 +141,10 @@ fn the_keys_that_have_moved_stay_marked_after_another_view() {
 fn without_a_ring_every_key_is_on_its_servers_card() {
     const KEYS_BY_SERVER: &str =
         "all('.seat[data-node^=n] .plain .thing b').map(keys => keys.textContent.split(' ').sort().join('')).join(' ')";
-    for screen in [LAPTOP, PHONE] {
-        visit("key-trays", screen.still(), |page| {
-            open_in_sandbox(page, MODULO, 1);
-            assert_eq!(page.until("the keys", KEYS_BY_SERVER, Value::Null), "bcjlp efhn gko adim");
-        });
-    }
+    visit_each("key-trays", [LAPTOP, PHONE], |page| {
+        open_in_sandbox(page, MODULO, 1);
+        assert_eq!(page.until("the keys", KEYS_BY_SERVER, Value::Null), "bcjlp efhn gko adim");
+    });
 }
 
 #[test]
@@ -170,7 +156,7 @@ fn a_lesson_draws_a_simple_ring_and_marks_the_keys_that_moved() {
         page.see(".simple-ring");
         page.full_speed();
         answer(page, "few");
-        finish_step(page);
+        play_step(page);
         page.read(".simple-ring", "2 keys moved");
         assert_eq!(page.value("all(arg).map(key => key.dataset.key).sort().join()", ".simple-ring .moved"), "d,e");
         page.open_drawer("timeline");
@@ -184,20 +170,18 @@ fn with_key_mod_n_a_lesson_moves_the_keys_between_boxes() {
     const KEYS_BY_BOX: &str = "all('.bucket rect').map(rect => rect.getBoundingClientRect()).map(box => all('.buckets .key')
         .filter(key => (at => at.left > box.left && at.right < box.right && at.top > box.top)(key.getBoundingClientRect()))
         .map(key => key.dataset.key).sort().join('')).join(' ') === arg";
-    for screen in [LAPTOP, PHONE.dark()] {
-        visit("buckets", screen.still(), |page| {
-            let progress = r#"{"format":2,"done":["nobody-is-asked"]}"#;
-            page.store("quorum.progress.modulo-vs-ring", progress);
-            page.go("lessons/modulo-vs-ring/?edition=1");
-            page.until("the keys on four servers", KEYS_BY_BOX, "bcjlp efhn gko adim ");
-            page.full_speed();
-            answer(page, "most");
-            finish_step(page);
-            page.until("the keys on five servers", KEYS_BY_BOX, "abfhjmn glop d k cei");
-            assert_eq!(page.count(".buckets .moved"), 14);
-            page.must_be_accessible("keys in boxes");
-        });
-    }
+    visit_each("buckets", [LAPTOP, PHONE.dark()], |page| {
+        let progress = r#"{"format":2,"done":["nobody-is-asked"]}"#;
+        page.store("quorum.progress.modulo-vs-ring", progress);
+        page.go("lessons/modulo-vs-ring/?edition=1");
+        page.until("the keys on four servers", KEYS_BY_BOX, "bcjlp efhn gko adim ");
+        page.full_speed();
+        answer(page, "most");
+        play_step(page);
+        page.until("the keys on five servers", KEYS_BY_BOX, "abfhjmn glop d k cei");
+        assert_eq!(page.count(".buckets .moved"), 14);
+        page.must_be_accessible("keys in boxes");
+    });
 }
 
 #[test]

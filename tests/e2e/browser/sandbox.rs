@@ -1,6 +1,6 @@
 //! The sandbox as a visitor finds it: ready to use, with one press for each move.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit, visit_each};
 use quorum_kernel::Family;
 use quorum_protocols::families::All;
 use serde_json::Value;
@@ -42,77 +42,72 @@ fn play_stops_where_a_write_is_lost() {
 
 #[test]
 fn each_move_takes_one_press_and_back_takes_it_back() {
-    for screen in [LAPTOP, PHONE.dark()] {
-        visit("sandbox-moves", screen.still(), |page| {
-            page.open_ready_sandbox("raft");
-            prepare(page);
-            let leader = page.leader().expect("a leader is elected").node;
-            let [isolate, crash] = ["isolate", "crash"].map(|id| format!("[data-node={leader}] [data-move={id}]"));
-            page.read(".thought", "To lose a write");
-            page.see_no(".letter, [data-move=drop], .drawer, [data-playing=true]");
-            page.must_be_accessible("the ready sandbox");
+    visit_each("sandbox-moves", [LAPTOP, PHONE.dark()], |page| {
+        page.open_ready_sandbox("raft");
+        prepare(page);
+        let leader = page.leader().expect("a leader is elected").node;
+        let [isolate, crash] = ["isolate", "crash"].map(|id| format!("[data-node={leader}] [data-move={id}]"));
+        page.read(".thought", "To lose a write");
+        page.see_no(".letter, [data-move=drop], .drawer, [data-playing=true]");
+        page.must_be_accessible("the ready sandbox");
 
-            let mut digests = Vec::new();
-            let mut make = |button: &str, result: &str| {
-                digests.push(page.digest());
-                press(page, button);
-                page.see(result);
-                inspect(page);
-            };
-            make("[data-node=c1] [data-move=request]", ".letter.in-hand[data-message^='c1>']");
-            page.read("[data-move=request]", "Write x = 2");
-            make("[data-action=step]", ".letter.in-hand:not([data-message^='c1>'])");
-            make(".envelope:has(.in-hand) [data-move=drop]", ".letter.lost");
-            make(&isolate, &format!("[data-node={leader}][data-status=isolated]"));
-            make(&isolate, &format!("[data-node={leader}][data-status=up]"));
-            page.read("[data-move=split]", "Split 2 | 3");
-            make("[data-move=split]", ".brick-wall");
-            page.read("[data-move=split]", "Heal the network");
-            make("[data-move=split]", ".floor:not(:has(.brick-wall, .scissors, [data-status=deaf]))");
-            make(&crash, &format!("[data-node={leader}][data-status=down]"));
-            page.read(&crash, "Restart");
-            must_be_readable(page);
+        let mut digests = Vec::new();
+        let mut make = |button: &str, result: &str| {
+            digests.push(page.digest());
+            press(page, button);
+            page.see(result);
+            inspect(page);
+        };
+        make("[data-node=c1] [data-move=request]", ".letter.in-hand[data-message^='c1>']");
+        page.read("[data-move=request]", "Write x = 2");
+        make("[data-action=step]", ".letter.in-hand:not([data-message^='c1>'])");
+        make(".envelope:has(.in-hand) [data-move=drop]", ".letter.lost");
+        make(&isolate, &format!("[data-node={leader}][data-status=isolated]"));
+        make(&isolate, &format!("[data-node={leader}][data-status=up]"));
+        page.read("[data-move=split]", "Split 2 | 3");
+        make("[data-move=split]", ".brick-wall");
+        page.read("[data-move=split]", "Heal the network");
+        make("[data-move=split]", ".floor:not(:has(.brick-wall, .scissors, [data-status=deaf]))");
+        make(&crash, &format!("[data-node={leader}][data-status=down]"));
+        page.read(&crash, "Restart");
+        must_be_readable(page);
 
-            for digest in digests.iter().rev() {
-                press(page, ".way-on [data-action=back]");
-                assert_eq!(page.digest(), *digest);
-            }
-            page.read("[data-move=request]", "Write x = 1");
-        });
-    }
+        for digest in digests.iter().rev() {
+            press(page, ".way-on [data-action=back]");
+            assert_eq!(page.digest(), *digest);
+        }
+        page.read("[data-move=request]", "Write x = 1");
+    });
 }
 
 #[test]
 fn a_selected_card_or_letter_has_more_moves() {
-    for screen in [LAPTOP.dark(), PHONE] {
-        visit("sandbox-selected", screen.still(), |page| {
-            page.open_ready_sandbox("raft");
-            prepare(page);
-            for node in ["n4", "c1"] {
-                page.select_card(node);
-                page.see(&format!(".narration [data-act='crash {node}']"));
-                page.see(&format!(".narration [data-act='pause {node}']"));
-                inspect(page);
-            }
-            page.must_be_accessible("a client's moves");
-            page.click(".narration input");
-            page.type_in("put y 7");
-            page.press("Enter");
-
-            page.click(".letter.in-hand");
-            page.read(".aim", "Request from c1");
+    visit_each("sandbox-selected", [LAPTOP.dark(), PHONE], |page| {
+        page.open_ready_sandbox("raft");
+        prepare(page);
+        for node in ["n4", "c1"] {
+            page.select_card(node);
+            page.see(&format!(".narration [data-act='crash {node}']"));
+            page.see(&format!(".narration [data-act='pause {node}']"));
             inspect(page);
-            page.must_be_accessible("a letter's moves");
-            press(page, ".narration [data-act^=duplicate]");
-            assert_eq!(page.count(".letter[data-message^='c1>']"), 2);
-            must_be_readable(page);
+        }
+        page.must_be_accessible("a client's moves");
+        page.type_into(".narration input", "put y 7");
+        page.press("Enter");
 
-            page.select_card("n4");
-            page.click("[data-action=show-state]");
-            page.read("#state-title", "n4’s state");
-            assert_eq!(page.events()[1], "invoke c1 put y 7");
-        });
-    }
+        page.click(".letter.in-hand");
+        page.read(".aim", "Request from c1");
+        inspect(page);
+        page.must_be_accessible("a letter's moves");
+        press(page, ".narration [data-act^=duplicate]");
+        assert_eq!(page.count(".letter[data-message^='c1>']"), 2);
+        must_be_readable(page);
+
+        page.select_card("n4");
+        page.click("[data-action=show-state]");
+        page.read("#state-title", "n4’s state");
+        assert_eq!(page.events()[1], "invoke c1 put y 7");
+    });
 }
 
 #[test]

@@ -24,8 +24,7 @@ fn a_reload_keeps_the_moves_of_a_lessons_first_step() {
         page.until("the attempt to be kept", "sessionStorage.length === 1", Value::Null);
         page.reload();
         page.read("[data-move=drop]", "1 left");
-        page.open_drawer("state");
-        page.click("[data-inspect=n1]");
+        page.inspect("n1");
         page.see("[data-inspect=n1][aria-pressed=true]");
         assert!(!page.text(".inspector").contains("is down"), "n1 is running, although it has nothing in its memory");
     });

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use serde_json::Value;
 
 /// Opens the search dialog and selects a variant of the current protocol.
@@ -10,6 +10,12 @@ pub fn open_dialog(page: &Page, variant: &str) {
     page.see("[data-main]");
     page.use_menu("find-violation");
     choose(page, "search-variant", variant);
+}
+
+/// Opens the dialog in a protocol's sandbox.
+fn open_in(page: &Page, protocol: &str, variant: &str) {
+    page.open_ready_sandbox(protocol);
+    open_dialog(page, variant);
 }
 
 /// Sets a field in the dialog.
@@ -22,6 +28,12 @@ pub fn begin(page: &Page) {
     page.see_no("dialog[open]");
     page.see("[data-search]");
     page.focus_on(".search, .search *");
+}
+
+/// Begins the search, and waits until it has this outcome.
+pub fn finish(page: &Page, outcome: &str) {
+    begin(page);
+    page.see(&format!("[data-search={outcome}]"));
 }
 
 /// Waits until the middle of an element is neither covered nor scrolled out of view.
@@ -49,17 +61,13 @@ fn skip_to_violation(page: &Page) {
 fn a_violation_is_found_stepped_through_and_shared() {
     let (mut link, mut digest) = (String::new(), String::new());
     visit("search", LAPTOP.still(), |page| {
-        page.open_ready_sandbox("raft");
-        open_dialog(page, "forgets-vote");
+        open_in(page, "raft", "forgets-vote");
         page.must_be_accessible("the search dialog");
-        page.must_fit("the search dialog");
-        begin(page);
-        page.see("[data-search=found]");
+        finish(page, "found");
         page.read(".search .end", "“Election safety” is false: ");
         page.read(".search", "The shortest run that breaks this property has 7 actions.");
         assert!(figure(page, "states") > 1_000, "{} states", figure(page, "states"));
         page.must_be_accessible("the search result");
-        page.must_fit("the search result");
         page.press("]");
         page.press("]");
         page.click("[data-action=show-found]");
@@ -89,35 +97,29 @@ fn a_violation_is_found_stepped_through_and_shared() {
 
 #[test]
 fn the_result_is_in_view_and_the_form_shows_its_variant() {
-    for (name, screen) in [("search-told", LAPTOP.still()), ("search-told-phone", PHONE.still())] {
-        visit(name, screen, |page| {
-            page.open_ready_sandbox("zab");
-            open_dialog(page, "delivers-proposals");
-            page.must_fit("the search dialog");
-            begin(page);
-            page.see("[data-search=found]");
-            page.must_fit("the search result");
-            see_uncovered(page, ".search .end");
-            see_uncovered(page, "[data-action=show-found]");
-            skip_to_violation(page);
-            page.open_drawer("setup");
-            page.until(
-                "the form to show the variant",
-                "one('form.setup [name=variant]')?.value === arg",
-                "delivers-proposals",
-            );
-        });
-    }
+    visit_each("search-told", [LAPTOP, PHONE], |page| {
+        open_in(page, "zab", "delivers-proposals");
+        page.must_fit("the search dialog");
+        finish(page, "found");
+        page.must_fit("the search result");
+        see_uncovered(page, ".search .end");
+        see_uncovered(page, "[data-action=show-found]");
+        skip_to_violation(page);
+        page.open_drawer("setup");
+        page.until(
+            "the form to show the variant",
+            "one('form.setup [name=variant]')?.value === arg",
+            "delivers-proposals",
+        );
+    });
 }
 
 #[test]
 fn a_search_without_a_violation_reports_its_size_and_fault_model() {
     visit("search-clean", LAPTOP.still(), |page| {
-        page.open_ready_sandbox("raft");
-        open_dialog(page, "");
+        open_in(page, "raft", "");
         choose(page, "fires", "1");
-        begin(page);
-        page.see("[data-search=complete]");
+        finish(page, "complete");
         // The native search's tests expect the same number.
         page.read(".search .end", "Searched all 4,703 reachable states");
         page.read(".search", "Allowed: one crash and one timeout.");
@@ -131,8 +133,7 @@ fn a_search_without_a_violation_reports_its_size_and_fault_model() {
 #[test]
 fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
     visit("search-long", LAPTOP, |page| {
-        page.open_ready_sandbox("raft");
-        open_dialog(page, "");
+        open_in(page, "raft", "");
         choose(page, "fires", "3");
         begin(page);
         page.until("two levels", "Number(one('[data-figure=depth] dd')?.textContent) > 2", Value::Null);
@@ -167,11 +168,9 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
 #[test]
 fn a_search_reports_that_it_reached_its_limit() {
     visit("search-limit", LAPTOP.still(), |page| {
-        page.open_ready_sandbox("raft");
-        open_dialog(page, "");
+        open_in(page, "raft", "");
         choose(page, "search-states", "100000");
-        begin(page);
-        page.see("[data-search=stopped]");
+        finish(page, "stopped");
         page.read(".search .end", "Stopped after 100,000 states (state limit reached).");
     });
 }
@@ -189,8 +188,7 @@ fn a_search_can_start_at_the_cursor() {
         open_dialog(page, "forgets-vote");
         choose(page, "fires", "1");
         page.click("form.search-form [value=here]");
-        begin(page);
-        page.see("[data-search=found]");
+        finish(page, "found");
         page.read(".search", "The shortest run that breaks this property has 6 actions.");
         skip_to_violation(page);
         page.at_event(event + 6);
@@ -216,17 +214,11 @@ fn a_worker_that_fails_to_load_shows_an_error_and_the_page_keeps_working() {
 
 #[test]
 fn an_invalid_request_shows_an_error() {
-    assert_rejected("search-request", LAPTOP.still(), "c1 jump", "“c1 jump” isn’t a valid client request");
-}
-
-fn assert_rejected(name: &str, screen: Screen, request: &str, message: &str) {
-    visit(name, screen, |page| {
-        page.open_ready_sandbox("raft");
-        open_dialog(page, "");
-        choose(page, "requests", request);
-        begin(page);
-        page.see("[data-search=failed]");
-        page.read(".search [role=alert]", message);
+    visit("search-request", LAPTOP.still(), |page| {
+        open_in(page, "raft", "");
+        choose(page, "requests", "c1 jump");
+        finish(page, "failed");
+        page.read(".search [role=alert]", "“c1 jump” isn’t a valid client request");
     });
 }
 
@@ -239,12 +231,10 @@ fn a_search_uses_the_forms_variant_and_is_cleared_with_its_cluster() {
         page.open_drawer("state");
         page.click("[data-action=search]");
         page.until("the chosen variant", "one('[name=search-variant]')?.value === arg", "forgets-vote");
-        begin(page);
-        page.see("[data-search=found]");
+        finish(page, "found");
         skip_to_violation(page);
         // One of the two leaders has stepped down by now, so the message has to say what happened.
         page.read(".narration .reason", "both won the election in term 1");
-        page.must_fit("the violation message");
         page.must_be_accessible("the violation message");
         page.back();
         page.see_no(".narration .reason");

@@ -1,6 +1,6 @@
 //! The sandbox's form: it runs any valid cluster, and explains invalid input.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use serde_json::json;
 
 use crate::search;
@@ -50,9 +50,7 @@ fn a_custom_cluster_uses_the_forms_settings() {
         page.read("[data-action=seed]", "7");
         // Every message is lost, 100 ms after it was sent.
         page.press("]");
-        for _ in 0..4 {
-            page.forward();
-        }
+        page.forward_by(4);
         assert!(page.events().iter().any(|label| label.starts_with("lost")), "{:?}", page.events());
         // Submitting the same settings again restarts the run.
         page.run_cluster();
@@ -61,37 +59,32 @@ fn a_custom_cluster_uses_the_forms_settings() {
 
 #[test]
 fn a_new_cluster_starts_immediately_and_the_previous_run_can_be_restored() {
-    for screen in [LAPTOP.still(), PHONE.still()] {
-        visit("form-undo", screen, |page| {
-            page.open_sandbox();
-            for _ in 0..6 {
-                page.forward();
-            }
-            page.back();
-            page.act("crash n1");
-            page.just_did("crash n1");
-            let (digest, branches) = (page.digest(), page.branches());
-            page.open_drawer("setup");
-            page.click("[data-action=run-cluster]");
-            page.see(".screen[data-playing=true]");
-            page.node_is("n1", "up");
-            page.pause();
-            page.see("[data-replaced]");
-            page.must_fit("the undo notice");
-            page.must_be_accessible("the undo notice");
-            page.click("[data-replaced] [data-action=undo]");
-            page.see(&format!(".screen[data-digest='{digest}']"));
-            page.see_no("[data-replaced]");
-            assert_eq!(page.branches(), branches);
-            // Undo also works after switching to another family's engine.
-            page.fill("protocol", "zab");
-            page.click("[data-action=run-cluster]");
-            page.read(".cluster-name", "Zab");
-            page.click("[data-replaced] [data-action=undo]");
-            page.see(&format!(".screen[data-digest='{digest}']"));
-            page.read(".cluster-name", "Raft");
-        });
-    }
+    visit_each("form-undo", [LAPTOP, PHONE], |page| {
+        page.open_sandbox();
+        page.forward_by(6);
+        page.back();
+        page.act("crash n1");
+        page.just_did("crash n1");
+        let (digest, branches) = (page.digest(), page.branches());
+        page.open_drawer("setup");
+        page.click("[data-action=run-cluster]");
+        page.see(".screen[data-playing=true]");
+        page.node_is("n1", "up");
+        page.pause();
+        page.see("[data-replaced]");
+        page.must_be_accessible("the undo notice");
+        page.click("[data-replaced] [data-action=undo]");
+        page.see(&format!(".screen[data-digest='{digest}']"));
+        page.see_no("[data-replaced]");
+        assert_eq!(page.branches(), branches);
+        // Undo also works after switching to another family's engine.
+        page.fill("protocol", "zab");
+        page.click("[data-action=run-cluster]");
+        page.read(".cluster-name", "Zab");
+        page.click("[data-replaced] [data-action=undo]");
+        page.see(&format!(".screen[data-digest='{digest}']"));
+        page.read(".cluster-name", "Raft");
+    });
 }
 
 /// Waits until a form field has this value.
@@ -101,7 +94,7 @@ fn wait_for_field(page: &Page, field: &str, value: &str) {
 }
 
 /// Reruns the cluster with a different seed, without using the form.
-fn rerun_with_seed(page: &Page, seed: &str) {
+pub fn rerun_with_seed(page: &Page, seed: &str) {
     page.open_drawer("timeline");
     page.click("[data-action=seed]");
     page.focus_on(".popover input");
@@ -122,8 +115,7 @@ fn the_form_follows_the_current_run_until_it_is_edited() {
         page.open_ready_sandbox("raft");
         rerun_with_seed(page, "9");
         search::open_dialog(page, "forgets-vote");
-        search::begin(page);
-        page.see("[data-search=found]");
+        search::finish(page, "found");
         page.open_drawer("setup");
         wait_for_field(page, "seed", "9");
         page.fill("servers", "7");

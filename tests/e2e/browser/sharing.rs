@@ -40,21 +40,17 @@ impl RunState {
 fn fork_a_run(page: &Page) {
     page.open_sandbox();
     page.open_drawer("state");
-    for _ in 0..9 {
-        page.forward();
-    }
+    page.forward_by(9);
     page.back();
     page.back();
     page.click(".acts [data-act='crash n1']");
     page.just_did("crash n1");
-    for _ in 0..5 {
-        page.forward();
-    }
+    page.forward_by(5);
     page.back();
 }
 
 /// Opens a recording in the native engine.
-fn open_natively(json: &str) -> Scene {
+pub fn open_natively(json: &str) -> Scene {
     let reply = quorum_tests::engine().handle(Command::OpenRecording { json: json.to_owned(), lesson: None });
     reply.unwrap_or_else(|problem| panic!("{problem:?}")).into_scene().expect("an opened recording shows a scene")
 }
@@ -73,7 +69,6 @@ fn a_link_opens_the_same_moment_and_branch_in_a_fresh_profile() {
         page.click("[data-action=share]");
         page.see("dialog [name=link]");
         page.must_be_accessible("the share dialog");
-        page.must_fit("the share dialog");
         page.press("Escape");
         link = page.link();
     });
@@ -237,9 +232,7 @@ fn a_run_from_another_engine_version_shows_a_notice_and_where_it_diverges() {
         let (mut recording, mut state) = (Value::Null, None);
         visit("engine", viewport.still(), |page| {
             page.open_sandbox();
-            for _ in 0..9 {
-                page.forward();
-            }
+            page.forward_by(9);
             recording = serde_json::from_str(&unpack_link(&page.link())).expect("a recording is JSON");
             state = Some(RunState::of(page));
         });
@@ -260,7 +253,6 @@ fn a_run_from_another_engine_version_shows_a_notice_and_where_it_diverges() {
             page.read("[data-departure]", "event");
             assert!(page.clock().event < 9, "the cursor is before the divergence");
             page.must_be_accessible("a run that diverges");
-            page.must_fit("a run that diverges");
             page.forward();
         });
     }
@@ -331,7 +323,7 @@ fn an_embed_plays_a_run_from_its_first_move_to_the_cursor() {
         let start = page.clock().event;
         press(page, "[data-node=n4] [data-move=isolate]");
         press(page, "[data-move=request]");
-        (0..4).for_each(|_| page.forward());
+        page.forward_by(4);
         let digest = page.digest();
         page.click("[data-action=share]");
         open_embed(page);

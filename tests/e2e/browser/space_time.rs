@@ -1,7 +1,7 @@
 //! The space-time diagram: by mouse, by keyboard and by touch, with long runs, and as files.
 
 use quorum_dispatch::protocols;
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use quorum_scene::{Command, Reply};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
@@ -10,12 +10,7 @@ use crate::walk::screen::{answer, go_on_until, press_main, wait_for_stop};
 
 /// Opens a sandbox, elects a leader, and shows the diagram.
 fn elect_leader(page: &Page) {
-    page.open_ready_sandbox("raft");
-    page.set_up(3, 1, "");
-    (0..2).for_each(|_| page.press("]"));
-    page.hurry();
-    page.play();
-    page.leader_after(0);
+    crate::views::play_to_leader(page);
     page.pause();
     page.open_view("space-time");
     see_cursor(page);
@@ -46,7 +41,6 @@ fn pointing_at_an_event_shows_its_causes_and_a_click_goes_there() {
         assert_eq!(page.count("[data-mark]"), end, "each event has its mark");
         assert!(page.count(".moving") > 0 && page.count(".way.open") > 0, "messages are in transit at the cursor");
         page.must_be_accessible("the diagram");
-        page.must_fit("the diagram");
         page.point_at(&mark(end));
         page.see(".mark.pointed");
         page.read(".diagram-description", &format!("Event {end}, "));
@@ -90,8 +84,7 @@ fn kinds_of_messages_can_be_hidden_and_branches_compared() {
         // Create another branch, in which n1 crashes.
         page.click(&mark(end - 2));
         page.at_event(end - 2);
-        page.open_drawer("state");
-        page.click("[data-inspect=n1]");
+        page.inspect("n1");
         page.click(".acts [data-act='crash n1']");
         page.open_view("space-time");
         page.see(".sheet .down");
@@ -142,32 +135,26 @@ fn arrow_keys_move_between_events() {
 
 #[test]
 fn touch_scrolls_and_selects() {
-    for screen in [PHONE, PHONE.dark()] {
-        visit("space-time-phone", screen.still(), |page| {
-            elect_leader(page);
-            page.must_fit("the diagram on a phone");
-            page.must_be_accessible("the diagram on a phone");
-            let end = page.clock().event;
-            let scrolled = || page.value("one('.diagram-scroll').scrollLeft", Value::Null).as_f64().unwrap_or_default();
-            let before = scrolled();
-            page.swipe(".diagram-scroll", -100);
-            page.until("the diagram to scroll", "one('.diagram-scroll').scrollLeft > arg + 20", before);
-            assert_eq!(page.clock().event, end, "scrolling doesn't move the cursor");
-            page.see(".diagram-names .name");
-            page.tap(&mark(end - 1));
-            page.at_event(end - 1);
-            page.read(".diagram-description", &format!("Event {}, ", end - 1));
-        });
-    }
+    visit_each("space-time-phone", [PHONE, PHONE.dark()], |page| {
+        elect_leader(page);
+        page.must_be_accessible("the diagram on a phone");
+        let end = page.clock().event;
+        let scrolled = || page.value("one('.diagram-scroll').scrollLeft", Value::Null).as_f64().unwrap_or_default();
+        let before = scrolled();
+        page.swipe(".diagram-scroll", -100);
+        page.until("the diagram to scroll", "one('.diagram-scroll').scrollLeft > arg + 20", before);
+        assert_eq!(page.clock().event, end, "scrolling doesn't move the cursor");
+        page.see(".diagram-names .name");
+        page.tap(&mark(end - 1));
+        page.at_event(end - 1);
+        page.read(".diagram-description", &format!("Event {}, ", end - 1));
+    });
 }
 
 #[test]
 fn a_hidden_diagram_scrolls_to_the_cursor_when_it_is_shown() {
     visit("space-time-hidden", PHONE.still(), |page| {
-        page.open_ready_sandbox("raft");
-        page.drop_text("long.json", &long_run(1));
-        page.at_event(1);
-        page.open_view("space-time");
+        open_long_run(page, 1);
         see_cursor(page);
         page.close_drawer();
         page.press("End");
@@ -177,8 +164,8 @@ fn a_hidden_diagram_scrolls_to_the_cursor_when_it_is_shown() {
     });
 }
 
-/// A recording of a run, with the cursor at this event.
-fn long_run(event: u32) -> String {
+/// Opens the diagram of a recorded run, with the cursor at this event.
+fn open_long_run(page: &Page, event: u32) {
     let mut lab = quorum_tests::engine();
     let raft = protocols().into_iter().find(|protocol| protocol.id == "raft").expect("it's there");
     let mut scene = lab.ask(Command::Open(Box::new(raft.scenario(7)))).expect("a cluster");
@@ -186,19 +173,17 @@ fn long_run(event: u32) -> String {
         scene = lab.ask(Command::Advance { to_us: scene.clock.now_us + 1_000_000 }).expect("time passes");
     }
     lab.ask(Command::Seek { event }).expect("it's on the branch");
-    match lab.handle(Command::Save) {
-        Ok(Reply::Recording(json)) => json,
-        other => panic!("no recording: {other:?}"),
-    }
+    let Ok(Reply::Recording(json)) = lab.handle(Command::Save) else { panic!("no recording") };
+    page.open_ready_sandbox("raft");
+    page.drop_text("long.json", &json);
+    page.at_event(event.into());
+    page.open_view("space-time");
 }
 
 #[test]
 fn a_long_run_is_loaded_in_parts_while_the_reader_scrolls() {
     visit("space-time-long", LAPTOP.still(), |page| {
-        page.open_ready_sandbox("raft");
-        page.drop_text("long.json", &long_run(10_000));
-        page.at_event(10_000);
-        page.open_view("space-time");
+        open_long_run(page, 10_000);
         page.see(&mark(10_000));
         see_cursor(page);
         let drawn = page.count("[data-mark]");
@@ -230,10 +215,7 @@ fn a_long_run_is_loaded_in_parts_while_the_reader_scrolls() {
 #[test]
 fn while_play_runs_the_diagram_is_only_drawn_near_the_cursor_unless_the_reader_scrolls_away() {
     visit("space-time-play", LAPTOP.still(), |page| {
-        page.open_ready_sandbox("raft");
-        page.drop_text("long.json", &long_run(1_000));
-        page.at_event(1_000);
-        page.open_view("space-time");
+        open_long_run(page, 1_000);
         see_cursor(page);
         assert!(page.count("[data-mark]") > 200);
 

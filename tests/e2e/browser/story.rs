@@ -1,6 +1,6 @@
 //! What tells the story of a run: the captions and the stage in the sandbox, and the narrator in a lesson.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, Screen, site_file, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, site_file, visit, visit_each};
 use quorum_lesson::Lesson;
 use quorum_scene::{Command, LessonSource, Recording, Reply};
 use quorum_tests::Ask;
@@ -55,22 +55,20 @@ fn a_run_that_ends_before_its_goal_says_what_to_do() {
 
 #[test]
 fn the_caption_leads_to_the_causes_of_its_event() {
-    for screen in [LAPTOP, PHONE] {
-        visit("caption-why", screen.still(), |page| {
-            open_election(page);
-            page.see(".story");
-            page.see_no(".story .why");
-            page.forward();
-            page.forward();
-            page.read(".story", "votes for");
-            page.click(".story .why");
-            page.see("[data-why]");
-            page.read("[data-why]", "starts an election");
-            page.read("#asked-words", "RequestVote, which n3 sent");
-            page.click("[data-why] h2 button");
-            page.see_no("[data-why]");
-        });
-    }
+    visit_each("caption-why", [LAPTOP, PHONE], |page| {
+        open_election(page);
+        page.see(".story");
+        page.see_no(".story .why");
+        page.forward();
+        page.forward();
+        page.read(".story", "votes for");
+        page.click(".story .why");
+        page.see("[data-why]");
+        page.read("[data-why]", "starts an election");
+        page.read("#asked-words", "RequestVote, which n3 sent");
+        page.click("[data-why] h2 button");
+        page.see_no("[data-why]");
+    });
 }
 
 #[test]
@@ -113,13 +111,11 @@ fn a_click_on_a_server_answers_a_prediction() {
 
 #[test]
 fn a_clients_card_says_which_servers_it_cannot_reach() {
-    for screen in [LAPTOP, PHONE] {
-        visit("reach", screen.still(), |page| {
-            open_in_sandbox(page, "editions/1/redlock-and-the-pause", 1);
-            page.read("[data-node=c1][data-status=deaf]", "can’t hear n4 and n5");
-            page.read("[data-node=c2][data-status=deaf]", "can’t hear n1 and n2");
-        });
-    }
+    visit_each("reach", [LAPTOP, PHONE], |page| {
+        open_in_sandbox(page, "editions/1/redlock-and-the-pause", 1);
+        page.read("[data-node=c1][data-status=deaf]", "can’t hear n4 and n5");
+        page.read("[data-node=c2][data-status=deaf]", "can’t hear n1 and n2");
+    });
 }
 
 #[test]

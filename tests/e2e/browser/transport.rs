@@ -1,21 +1,14 @@
 //! Time: stepping, scrubbing, speed, seed, branches.
 
-use quorum_e2e::{LAPTOP, Page, visit};
+use quorum_e2e::{LAPTOP, visit};
 use serde_json::Value;
-
-/// Steps forward this many events.
-fn forward(page: &Page, events: u64) {
-    for _ in 0..events {
-        page.forward();
-    }
-}
 
 #[test]
 fn the_cursor_steps_forward_and_back_and_jumps_to_both_ends() {
     visit("transport", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.open_drawer("timeline");
-        forward(page, 8);
+        page.forward_by(8);
         let there = page.clock();
         page.click("[data-action=start]");
         page.at_event(0);
@@ -36,7 +29,7 @@ fn the_cursor_steps_forward_and_back_and_jumps_to_both_ends() {
 fn a_step_moves_the_message_to_its_receiver() {
     visit("step-with-motion", LAPTOP, |page| {
         page.open_sandbox();
-        forward(page, 1);
+        page.forward_by(1);
         let next = page.value("one('.letter.in-hand').dataset.message", Value::Null);
         let next = next.as_str().expect("an ID");
         page.open_drawer("timeline");
@@ -133,7 +126,7 @@ fn the_seed_determines_the_run() {
     visit("seed", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.open_drawer("timeline");
-        forward(page, 12);
+        page.forward_by(12);
         let first = page.events();
 
         page.click("[data-action=seed]");
@@ -145,21 +138,17 @@ fn the_seed_determines_the_run() {
         page.see_no(".popover");
         page.focus_on("[data-action=seed]");
 
-        page.click("[data-action=seed]");
-        page.focus_on(".popover input");
-        page.type_in("7");
-        page.press("Enter");
+        crate::setup::rerun_with_seed(page, "7");
         page.see_no(".popover");
-        page.read("[data-action=seed] .mono", "7");
         page.at_event(0);
-        forward(page, 12);
+        page.forward_by(12);
         let second = page.events();
         assert_ne!(first, second, "another seed gives another run");
 
         page.click("[data-action=seed]");
         page.click("[data-action=seed-again]");
         page.at_event(0);
-        forward(page, 12);
+        page.forward_by(12);
         assert_eq!(page.events(), second, "The same seed always gives the same run");
 
         page.click("[data-action=seed]");

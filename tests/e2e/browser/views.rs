@@ -1,16 +1,21 @@
 //! The views in the drawer, with a mouse, with a keyboard, and on a phone.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use serde_json::Value;
 
-/// Wipes all three servers after an acknowledged write, so that the client reads nothing.
-fn lose_a_write(page: &Page) {
+/// Plays three servers and a client until there is a leader.
+pub fn play_to_leader(page: &Page) {
     page.open_ready_sandbox("raft");
     page.set_up(3, 1, "");
     (0..2).for_each(|_| page.press("]"));
     page.hurry();
     page.play();
     page.leader_after(0);
+}
+
+/// Wipes all three servers after an acknowledged write, so that the client reads nothing.
+fn lose_a_write(page: &Page) {
+    play_to_leader(page);
     page.send_request("c1", "put x 1");
     page.open_view("operations");
     page.until("an answer", "all('.bar:not(.open)').length === 1", Value::Null);
@@ -54,7 +59,6 @@ fn a_non_linearizable_result_is_highlighted_and_explained() {
         page.read("[data-model=consistency-monotonic-reads]", "Yes");
         assert_eq!(page.count(".bar.faulty"), 1);
         page.see("[data-lane=c1] .bar:not(.faulty) u");
-        page.must_fit("the operations");
         page.must_be_accessible("the operations");
         page.open_view("logs");
         page.read("[data-board=logs] tbody tr:first-child th", "n1");
@@ -88,15 +92,13 @@ fn lanes_show_whole_names_and_line_up_with_their_cursor_and_axis() {
     const LEFT_EDGES: &str = "new Set(all('.lane-track, .lane-over, .lane-axis svg')
         .map(part => Math.round(part.getBoundingClientRect().left))).size";
     const CUT_NAMES: &str = "all('.lane-row > b').filter(name => name.scrollWidth > name.clientWidth).length";
-    for screen in [LAPTOP.still(), PHONE.still()] {
-        visit("views-lanes", screen, |page| {
-            page.go("#/lesson/paxos-ballots");
-            page.open_view("ballots");
-            page.read(".lane-row > b", "App B");
-            assert_eq!(page.value(LEFT_EDGES, Value::Null), 1);
-            assert_eq!(page.value(CUT_NAMES, Value::Null), 0);
-        });
-    }
+    visit_each("views-lanes", [LAPTOP, PHONE], |page| {
+        page.go("#/lesson/paxos-ballots");
+        page.open_view("ballots");
+        page.read(".lane-row > b", "App B");
+        assert_eq!(page.value(LEFT_EDGES, Value::Null), 1);
+        assert_eq!(page.value(CUT_NAMES, Value::Null), 0);
+    });
 }
 
 #[test]
@@ -105,7 +107,6 @@ fn views_work_on_a_phone() {
         page.open_sandbox();
         page.open_view("roles");
         page.see("[data-lane=n5]");
-        page.must_fit("lanes on a phone");
         page.must_be_accessible("lanes on a phone");
         page.open_view("logs");
         page.see("[data-board=logs]");

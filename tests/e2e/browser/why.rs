@@ -1,6 +1,6 @@
 //! The “why?” and “did it matter?” questions about properties, events and faults.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit, visit_each};
 use serde_json::Value;
 
 /// Four servers that treat half as a majority elect two leaders in one term. Event 6 breaks election safety.
@@ -50,7 +50,6 @@ fn a_false_property_links_to_the_event_that_broke_it_and_its_causes() {
         page.click("[data-tab=state]");
         page.see("[data-why='6']");
 
-        page.must_fit("the causes");
         page.must_be_accessible("the causes");
         for (button, event) in [("next", 4), ("next", 5), ("next", 6), ("back", 5)] {
             page.click(&format!("[data-follow={button}]"));
@@ -84,8 +83,7 @@ fn the_keyboard_can_ask_why_about_any_event() {
         page.at_event(6);
         assert_eq!(causes(page), [4]);
         page.focus_on("#asked-title");
-        page.tab_to("[data-cause='4']");
-        page.press("Enter");
+        page.tab_and_enter("[data-cause='4']");
         page.at_event(4);
         page.focus_on("[data-cause='4']");
         page.press("Escape");
@@ -98,8 +96,7 @@ fn the_keyboard_can_ask_why_about_any_event() {
         // A focused row shows its button.
         page.press("Escape");
         page.tab_to(".event[data-event='4']");
-        page.tab_to("[data-row='4'] [data-ask=why]");
-        page.press("Enter");
+        page.tab_and_enter("[data-row='4'] [data-ask=why]");
         page.see("[data-why='4']");
     });
 }
@@ -118,9 +115,7 @@ fn removing_a_fault_creates_a_branch_that_can_be_opened() {
         page.open_drawer("state");
         page.just_did(&crash);
         let fault = page.clock().event;
-        for _ in 0..12 {
-            page.forward();
-        }
+        page.forward_by(12);
         let (clock, digest, branches) = (page.clock(), page.digest(), page.branches().len());
         page.click(&format!(".event[data-event='{fault}']"));
         page.at_event(fault);
@@ -133,7 +128,6 @@ fn removing_a_fault_creates_a_branch_that_can_be_opened() {
         page.read("[data-outcome]", "mattered: without it");
         page.read("[data-compare=first]", "deliver");
         page.see("[data-compare=lost]");
-        page.must_fit("the report");
         page.must_be_accessible("the report");
         assert_eq!((page.clock(), page.digest()), (clock, digest), "the cursor stays");
         page.click("[data-visit]");
@@ -155,8 +149,7 @@ fn removing_a_fault_creates_a_branch_that_can_be_opened() {
 fn a_fault_that_touched_nothing_did_not_matter() {
     visit("without-effect", LAPTOP.still(), |page| {
         page.open_sandbox();
-        page.open_drawer("state");
-        page.click("[data-inspect=n2]");
+        page.inspect("n2");
         for act in ["pause n2", "resume n2"] {
             page.click(&format!(".acts [data-act='{act}']"));
             page.just_did(act);
@@ -172,19 +165,16 @@ fn a_fault_that_touched_nothing_did_not_matter() {
 
 #[test]
 fn asking_why_works_on_a_phone() {
-    for (name, screen) in [("why-phone", PHONE.still()), ("why-phone-dark", PHONE.still().dark())] {
-        visit(name, screen, |page| {
-            two_leaders(page);
-            page.click("[data-why-false=election-safety]");
-            page.see("[data-why='6']");
-            page.must_fit("the causes on a phone");
-            page.must_be_accessible("the causes on a phone");
-            page.click("[data-cause='5']");
-            page.see("[data-cause='5'].at");
-            page.click("[data-row='5'] [data-ask=why]");
-            page.see("[data-why='5']");
-        });
-    }
+    visit_each("why-phone", [PHONE, PHONE.dark()], |page| {
+        two_leaders(page);
+        page.click("[data-why-false=election-safety]");
+        page.see("[data-why='6']");
+        page.must_be_accessible("the causes on a phone");
+        page.click("[data-cause='5']");
+        page.see("[data-cause='5'].at");
+        page.click("[data-row='5'] [data-ask=why]");
+        page.see("[data-why='5']");
+    });
 }
 
 #[test]

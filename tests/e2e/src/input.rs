@@ -90,6 +90,20 @@ impl Page {
         self.settle();
     }
 
+    /// Tabs to a control and presses it.
+    #[track_caller]
+    pub fn tab_and_enter(&self, css: &str) {
+        self.tab_to(css);
+        self.press("Enter");
+    }
+
+    /// Clicks a field and types text.
+    #[track_caller]
+    pub fn type_into(&self, css: &str, text: &str) {
+        self.click(css);
+        self.type_in(text);
+    }
+
     /// Types text, one key at a time.
     #[track_caller]
     pub fn type_in(&self, text: &str) {

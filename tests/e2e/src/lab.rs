@@ -96,6 +96,13 @@ impl Page {
         }
     }
 
+    /// Shows a node's state in the drawer.
+    #[track_caller]
+    pub fn inspect(&self, node: &str) {
+        self.open_drawer("state");
+        self.click(&format!("[data-inspect={node}]"));
+    }
+
     /// Closes the drawer with its button.
     #[track_caller]
     pub fn close_drawer(&self) {
@@ -266,6 +273,12 @@ impl Page {
         self.at_event(before + 1);
     }
 
+    /// Steps forward this many events.
+    #[track_caller]
+    pub fn forward_by(&self, events: u64) {
+        (0..events).for_each(|_| self.forward());
+    }
+
     /// Steps back one event. The sandbox's own *Back* takes back a whole press.
     #[track_caller]
     pub fn back(&self) {
@@ -370,8 +383,7 @@ impl Page {
     /// Sends a typed request from a client's form in the drawer.
     #[track_caller]
     pub fn send_request(&self, client: &str, request: &str) {
-        self.open_drawer("state");
-        self.click(&format!("[data-inspect={client}]"));
+        self.inspect(client);
         self.click("form.request input");
         self.value("one('form.request input').select()", Value::Null);
         self.type_in(request);
@@ -382,7 +394,8 @@ impl Page {
     #[track_caller]
     pub fn events(&self) -> Vec<String> {
         let labels = "one('.events') && all('.event[data-event] .label').map(label => label.textContent)";
-        strings(&self.in_tab("state", || self.until("the events", labels, Value::Null)))
+        let labels = self.in_tab("state", || self.until("the events", labels, Value::Null));
+        serde_json::from_value(labels).expect("texts")
     }
 
     /// Waits until the last event before the cursor is a manual action with this label.
@@ -399,15 +412,8 @@ impl Page {
             branch.title, branch.getAttribute('aria-pressed') === 'true'])";
         let listed = self.in_tab("timeline", || self.value(BRANCHES, Value::Null));
         assert_ne!(listed, json!([]), "every run has a branch");
-        let read = |branch: &Value| {
-            Some(Branch {
-                id: branch[0].as_u64()?,
-                tooltip: branch[1].as_str()?.to_owned(),
-                here: branch[2].as_bool()?,
-            })
-        };
-        let rows = listed.as_array().map_or(&[][..], Vec::as_slice);
-        rows.iter().map(read).collect::<Option<_>>().unwrap_or_else(|| self.fail("branches", &listed.to_string()))
+        let rows: Vec<(u64, String, bool)> = serde_json::from_value(listed).expect("branches");
+        rows.into_iter().map(|(id, tooltip, here)| Branch { id, tooltip, here }).collect()
     }
 
     /// Waits until there are `count` branches and the cursor is on the newest. Returns that branch.
@@ -430,8 +436,4 @@ const LEADERS: &str = "all('.seat:not([data-status=down], [data-status=paused]):
 
 fn leader(leaders: &Value) -> Option<Leader> {
     Some(Leader { node: leaders[0][0].as_str()?.to_owned(), term: leaders[0][1].as_u64()? })
-}
-
-fn strings(values: &Value) -> Vec<String> {
-    values.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
 }

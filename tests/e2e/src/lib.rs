@@ -23,7 +23,7 @@ mod stopwatch;
 
 pub use lab::{Branch, Clock, Leader};
 pub use other_browsers::OtherBrowser;
-pub use page::{Page, explore, visit};
+pub use page::{Page, explore, visit, visit_each};
 pub use palette::palette;
 pub use pool::{BrowserLease, keep_browsers};
 pub use site::{Failure, Site, compressed_size, site_file, site_has, site_path};

@@ -59,6 +59,13 @@ pub fn visit(name: &str, screen: Screen, test: impl FnOnce(&Page)) {
     });
 }
 
+/// Runs a test on each of these screens, without motion.
+pub fn visit_each<const N: usize>(name: &str, screens: [Screen; N], mut test: impl FnMut(&Page)) {
+    for screen in screens {
+        visit(name, screen.still(), &mut test);
+    }
+}
+
 /// Like [`visit`], without the checks at the end.
 pub fn explore(name: &str, screen: Screen, look: impl FnOnce(&Page)) {
     let site = Site::serve();
@@ -285,6 +292,14 @@ impl Page {
     #[track_caller]
     pub fn downloaded(&self, file: &Path) -> String {
         String::from_utf8(self.downloaded_bytes(file)).unwrap_or_else(|why| self.fail("a text", &why.to_string()))
+    }
+
+    /// Clicks a button that downloads this file, and returns its text.
+    #[track_caller]
+    pub fn download(&self, css: &str, file: &Path) -> String {
+        self.download_into(file.parent().expect("a folder"));
+        self.click(css);
+        self.downloaded(file)
     }
 
     /// Waits for a download and returns its bytes.

@@ -1,30 +1,22 @@
 //! Causes on FIFO channels and with writes that can be lost, and the order of simultaneous events in a counterfactual
 //! run.
 
-use quorum_sim::{Cause, Causes, History, Reason, Reason::*};
+use quorum_sim::{Cause, Causes, History, Reason::*};
 
 use super::{beat::Beat, fixed_latency, history_with, perform, run};
-
-fn find(history: &History<Beat>, label: &str) -> u32 {
-    let is =
-        |event: &u32| history.event(history.branch(), *event).is_some_and(|event| event.action.to_string() == label);
-    (1..=history.len()).find(is).unwrap_or_else(|| panic!("no {label}"))
-}
+use crate::{
+    perform_all, run_to,
+    why::{cause, find},
+};
 
 fn causes(history: &History<Beat>, label: &str) -> Vec<Cause> {
     Causes::default().direct(history, find(history, label))
 }
 
-fn cause(event: u32, why: Reason) -> Cause {
-    Cause { event, why }
-}
-
 #[test]
 fn a_queued_message_depends_on_the_delivery_of_the_one_ahead() {
-    let mut history = history_with(fixed_latency(15_000));
-    run(&mut history, 25_000);
-    perform(&mut history, "delay c1>c2 Beat#1 50ms");
-    let delay = history.index();
+    let mut history = run_to(25_000, history_with(fixed_latency(15_000)));
+    let delay = perform(&mut history, "delay c1>c2 Beat#1 50ms");
     run(&mut history, 90_000);
     let (sent, ahead) = (find(&history, "fire c1 beat"), find(&history, "deliver c1>c2 Beat#1"));
     let head_causes = causes(&history, "deliver c1>c2 Beat#1");
@@ -43,10 +35,8 @@ fn a_queued_message_depends_on_the_delivery_of_the_one_ahead() {
 
 #[test]
 fn a_disconnect_depends_on_the_crash_that_caused_it() {
-    let mut history = history_with(fixed_latency(15_000));
-    run(&mut history, 45_000);
-    perform(&mut history, "crash c1");
-    let crash = history.index();
+    let mut history = run_to(45_000, history_with(fixed_latency(15_000)));
+    let crash = perform(&mut history, "crash c1");
     run(&mut history, 50_000);
     perform(&mut history, "restart c1");
     run(&mut history, 110_000);
@@ -57,17 +47,16 @@ fn a_disconnect_depends_on_the_crash_that_caused_it() {
 fn a_restart_depends_only_on_the_writes_that_survived() {
     for (crash, last) in [("crash c1", 1), ("crash c1 keep 1", 2), ("crash c1 keep 2", 3)] {
         let mut history = history_with(fixed_latency(15_000));
-        for label in ["invoke c1 keep", "invoke c1 jot", "invoke c1 jot", crash, "restart c1", "invoke c1 jot"] {
-            perform(&mut history, label);
-        }
+        perform_all(
+            &mut history,
+            &["invoke c1 keep", "invoke c1 jot", "invoke c1 jot", crash, "restart c1", "invoke c1 jot"],
+        );
         let direct = |event| Causes::default().direct(&history, event);
         assert_eq!(direct(5), [cause(last, Wrote), cause(4, Crashed)], "{crash}");
         assert_eq!(direct(6), [cause(last, Wrote), cause(5, Started)], "{crash}");
     }
     let mut history = history_with(fixed_latency(15_000));
-    for label in ["invoke c1 keep", "wipe c1", "restart c1"] {
-        perform(&mut history, label);
-    }
+    perform_all(&mut history, &["invoke c1 keep", "wipe c1", "restart c1"]);
     assert_eq!(causes(&history, "restart c1"), [cause(2, Crashed)], "nothing survived");
 }
 
@@ -78,8 +67,7 @@ fn a_counterfactual_run_keeps_the_order_of_simultaneous_events() {
         let mut history = history_with(fixed_latency(15_000));
         run(&mut history, if due_first { 40_000 } else { 39_000 });
         history.set_time(40_000);
-        perform(&mut history, "cut n1>n2");
-        let cut = history.index();
+        let cut = perform(&mut history, "cut n1>n2");
         perform(&mut history, "crash n3");
         run(&mut history, 100_000);
         let without = history.without(cut).expect("a manual action");

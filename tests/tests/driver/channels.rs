@@ -3,6 +3,7 @@
 use quorum_sim::{History, LabeledAction, Link, Micros};
 
 use super::{beat::Beat, fixed_latency, history_with, perform, received, run, times};
+use crate::{perform_all, run_to};
 
 /// Whether the numbers are consecutive, except where the connection was lost.
 fn in_order(received: &[Option<u32>]) -> bool {
@@ -15,8 +16,7 @@ fn in_order(received: &[Option<u32>]) -> bool {
 
 #[test]
 fn fifo_channels_never_reorder_messages() {
-    let mut history = history_with(Link { jitter_us: 300_000, ..fixed_latency(1_000) });
-    run(&mut history, 5_000_000);
+    let history = run_to(5_000_000, history_with(Link { jitter_us: 300_000, ..fixed_latency(1_000) }));
     let to_c2 = history.run().flights().filter(|flight| flight.name.to == "c2".parse().expect("a name"));
     let dues: Vec<Micros> = to_c2.map(|flight| flight.due).collect();
     assert!(dues.len() > 2 && dues.is_sorted(), "no message is due before the one ahead of it: {dues:?}");
@@ -28,8 +28,8 @@ fn fifo_channels_never_reorder_messages() {
 
 #[test]
 fn a_loss_disconnects_both_sides_so_every_gap_is_reported() {
-    let mut history = history_with(Link { jitter_us: 50_000, loss_ppm: 30_000, ..fixed_latency(1_000) });
-    run(&mut history, 20_000_000);
+    let history =
+        run_to(20_000_000, history_with(Link { jitter_us: 50_000, loss_ppm: 30_000, ..fixed_latency(1_000) }));
     for (receiver, from) in [("c1", "c2"), ("c2", "c1")] {
         let received = received(&history, receiver, from);
         assert!(in_order(&received), "{receiver}: {received:?}");
@@ -39,8 +39,7 @@ fn a_loss_disconnects_both_sides_so_every_gap_is_reported() {
 
 /// At 25 ms, delays the first message on a channel by 50 ms, so it's due at 85 ms instead of 35 ms.
 fn with_a_late_head() -> History<Beat> {
-    let mut history = history_with(fixed_latency(15_000));
-    run(&mut history, 25_000);
+    let mut history = run_to(25_000, history_with(fixed_latency(15_000)));
     let flight = history.run().flights().find(|flight| flight.name.to == "c2".parse().expect("a name"));
     let name = flight.expect("in transit").name;
     history.act(LabeledAction::Delay(name, 50_000)).expect("in transit");
@@ -49,8 +48,7 @@ fn with_a_late_head() -> History<Beat> {
 
 #[test]
 fn messages_wait_behind_a_delayed_message() {
-    let mut history = with_a_late_head();
-    run(&mut history, 84_999);
+    let mut history = run_to(84_999, with_a_late_head());
     assert_eq!(received(&history, "c2", "c1"), []);
     run(&mut history, 85_000);
     assert_eq!(received(&history, "c2", "c1"), [1, 2, 3].map(Some));
@@ -60,8 +58,7 @@ fn messages_wait_behind_a_delayed_message() {
 
 #[test]
 fn a_crash_disconnects_the_peer_and_old_messages_do_not_reach_the_restarted_node() {
-    let mut history = history_with(fixed_latency(15_000));
-    run(&mut history, 45_000);
+    let mut history = run_to(45_000, history_with(fixed_latency(15_000)));
     perform(&mut history, "crash c1");
     run(&mut history, 50_000);
     perform(&mut history, "restart c1");
@@ -77,11 +74,8 @@ fn a_crash_disconnects_the_peer_and_old_messages_do_not_reach_the_restarted_node
 
 #[test]
 fn two_quick_crashes_cause_two_disconnects() {
-    let mut history = history_with(fixed_latency(50_000));
-    run(&mut history, 45_000);
-    for label in ["crash c1", "restart c1", "fire c1 beat", "crash c1"] {
-        perform(&mut history, label);
-    }
+    let mut history = run_to(45_000, history_with(fixed_latency(50_000)));
+    perform_all(&mut history, &["crash c1", "restart c1", "fire c1 beat", "crash c1"]);
     // Stop before c2 sends again at 100 ms and gets another disconnect.
     run(&mut history, 99_000);
     assert_eq!(received(&history, "c2", "c1"), [Some(1), Some(2), None, Some(1), None]);

@@ -14,6 +14,8 @@ use quorum_protocols::raft::Raft;
 use quorum_sim::{ClockRate, FlightName, History, LabeledAction, Link, Micros, Scenario, TICK_US};
 use quorum_tests::act;
 
+use crate::{perform, perform_all, run, run_to};
+
 /// A run in which every link has the same settings.
 fn history_with(link: Link) -> History<Beat> {
     let mut scenario = Scenario::of::<Beat>(9);
@@ -23,14 +25,6 @@ fn history_with(link: Link) -> History<Beat> {
 
 fn fixed_latency(latency_us: Micros) -> Link {
     Link { latency_us, jitter_us: 0, loss_ppm: 0, duplication_ppm: 0 }
-}
-
-fn run(history: &mut History<Beat>, to: Micros) {
-    history.advance(to, u32::MAX).expect("room for more");
-}
-
-fn perform(history: &mut History<Beat>, label: &str) {
-    history.act(act(label)).expect(label);
 }
 
 /// The events on the current branch, with their times.
@@ -53,8 +47,7 @@ fn received(history: &History<Beat>, receiver: &str, from: &str) -> Vec<Option<u
 
 #[test]
 fn simultaneous_events_happen_in_a_fixed_order() {
-    let mut history = history_with(fixed_latency(20_000));
-    run(&mut history, 40_000);
+    let history = run_to(40_000, history_with(fixed_latency(20_000)));
     let at_40: Vec<_> = events(&history).into_iter().filter(|(at, _)| *at == 40_000).map(|(_, label)| label).collect();
     let links = ["n1>n2", "n1>n3", "n2>n1", "n2>n3", "n3>n1", "n3>n2", "c1>c2", "c2>c1"];
     let arrivals = links.map(|link| format!("deliver {link} Beat#1"));
@@ -88,10 +81,8 @@ fn dropping_a_message_does_not_change_other_random_draws() {
 
 #[test]
 fn every_link_and_every_copy_has_its_own_random_draws() {
-    let mut history = history_with(Link { jitter_us: 900_000, ..fixed_latency(1_000) });
-    run(&mut history, 20_000);
-    perform(&mut history, "duplicate n1>n2 Beat#1");
-    perform(&mut history, "duplicate n1>n2 Beat#1");
+    let mut history = run_to(20_000, history_with(Link { jitter_us: 900_000, ..fixed_latency(1_000) }));
+    perform_all(&mut history, &["duplicate n1>n2 Beat#1", "duplicate n1>n2 Beat#1"]);
     let servers = history.run().flights().filter(|flight| !flight.name.to.is_client());
     let (names, dues): (BTreeSet<FlightName>, BTreeSet<Micros>) =
         servers.map(|flight| (flight.name, flight.due)).unzip();
@@ -105,8 +96,7 @@ fn every_link_and_every_copy_has_its_own_random_draws() {
 
 #[test]
 fn a_cut_only_loses_messages_that_are_due_on_that_link() {
-    let mut history = history_with(fixed_latency(15_000));
-    run(&mut history, 30_000);
+    let mut history = run_to(30_000, history_with(fixed_latency(15_000)));
     perform(&mut history, "cut n1>n2");
     run(&mut history, 36_000);
     perform(&mut history, "heal n1>n2");
@@ -125,8 +115,7 @@ fn a_cut_only_loses_messages_that_are_due_on_that_link() {
 
 #[test]
 fn a_crash_loses_incoming_messages_and_timers_but_not_sent_messages() {
-    let mut history = history_with(fixed_latency(15_000));
-    run(&mut history, 22_000);
+    let mut history = run_to(22_000, history_with(fixed_latency(15_000)));
     perform(&mut history, "crash n1");
     assert!(history.run().timers("n1".parse().expect("a name")).is_empty());
     run(&mut history, 52_000);
@@ -142,8 +131,7 @@ fn a_crash_loses_incoming_messages_and_timers_but_not_sent_messages() {
 
 #[test]
 fn a_paused_node_does_nothing_and_catches_up_when_it_resumes() {
-    let mut history = history_with(fixed_latency(15_000));
-    run(&mut history, 30_000);
+    let mut history = run_to(30_000, history_with(fixed_latency(15_000)));
     perform(&mut history, "pause n1");
     run(&mut history, 90_000);
     assert_eq!(received(&history, "n1", "n2"), []);
@@ -161,12 +149,10 @@ fn a_clock_runs_at_its_rate_and_can_jump() {
     let mut scenario = Scenario::of::<Beat>(9);
     let rates = [("n1", 1_000_000), ("n2", -500_000)];
     scenario.clocks = rates.map(|(node, fast_ppm)| (node.parse().expect("a name"), ClockRate { fast_ppm })).into();
-    let mut history = History::<Beat>::new(scenario).expect("a good scenario");
-    run(&mut history, 45_000);
+    let mut history = run_to(45_000, History::<Beat>::new(scenario).expect("a good scenario"));
     assert_eq!(times(&history, "fire n1 beat"), [10_000, 20_000, 30_000, 40_000], "twice as fast");
     assert_eq!(times(&history, "fire n2 beat"), [40_000], "half as fast");
-    perform(&mut history, "clock n3 +10ms");
-    perform(&mut history, "clock c1 -10ms");
+    perform_all(&mut history, &["clock n3 +10ms", "clock c1 -10ms"]);
     run(&mut history, 75_000);
     assert_eq!(times(&history, "fire n3 beat"), [20_000, 40_000, 50_000, 70_000], "10 ms ahead once");
     assert_eq!(times(&history, "fire c1 beat"), [20_000, 40_000, 70_000], "10 ms behind once");
@@ -189,8 +175,7 @@ fn firing_a_timer_is_only_a_clock_fault_before_its_shortest_timeout() {
 
 #[test]
 fn a_delayed_message_arrives_once_after_the_delay() {
-    let mut history = history_with(fixed_latency(15_000));
-    run(&mut history, 25_000);
+    let mut history = run_to(25_000, history_with(fixed_latency(15_000)));
     let flight = history.run().flights().find(|flight| flight.name.to == "n2".parse().expect("a name"));
     let name = flight.expect("in transit").name;
     history.act(LabeledAction::Delay(name, 30_000)).expect("in transit");
@@ -222,8 +207,7 @@ fn the_network_loses_and_duplicates_at_its_rates_until_it_settles() {
     scenario.network.default =
         Link { latency_us: 1_000, jitter_us: 5_000, loss_ppm: 200_000, duplication_ppm: 100_000 };
     scenario.network.settles_at_us = Some(60_000_000);
-    let mut history = History::<Beat>::new(scenario).expect("a good scenario");
-    run(&mut history, 60_000_000);
+    let mut history = run_to(60_000_000, History::<Beat>::new(scenario).expect("a good scenario"));
     let (lost, duplicated) = rates(&history);
     assert!((190_000..210_000).contains(&lost), "{lost}");
     // Lost messages aren't duplicated, so expect 10% of the remaining 80%.
@@ -247,8 +231,7 @@ fn a_spare_server_changes_no_other_messages_delay_or_fate() {
         scenario.network.default =
             Link { latency_us: 1_000, jitter_us: 30_000, loss_ppm: 100_000, duplication_ppm: 100_000 };
         scenario.options.insert("spares".to_owned(), spares);
-        let mut history = History::<Beat>::new(scenario).expect("a good scenario");
-        run(&mut history, 300_000);
+        let history = run_to(300_000, History::<Beat>::new(scenario).expect("a good scenario"));
         events(&history).into_iter().partition::<Vec<_>, _>(|(_, label)| label.contains("n4"))
     };
     let ((none, before), (spares, after)) = (events_with(0), events_with(1));

@@ -161,9 +161,7 @@ fn unavailable_actions_are_listed_with_a_reason() {
     let mut history = History::<Beat>::new(Scenario::of::<Beat>(9)).expect("a good scenario");
     history.advance(20_000, 100).expect("room for more");
     history.advance(21_000, 100).expect("room for more");
-    for label in ["fire c1 beat", "cut n1>n2", "pause n3", "crash n1"] {
-        history.act(quorum_tests::act(label)).expect(label);
-    }
+    crate::perform_all(&mut history, &["fire c1 beat", "cut n1>n2", "pause n3", "crash n1"]);
     let offers = history.run().offers(history.at());
     let why = |label: &str| {
         let offer = offers.iter().find(|offer| offer.action.to_string() == label);

@@ -1,7 +1,7 @@
 //! Games as assigned work: what a student's page gives away, what the grader finds out, and what the table says.
 
 use quorum_board::{
-    AnyBoard, Game, Opening, Press, Screen, Session, Solution,
+    Game, Opening, Press, Screen, Session, Solution,
     screen::{Advice, Saved, Task},
 };
 use quorum_lesson::{
@@ -13,17 +13,9 @@ use quorum_lesson::{
 use quorum_scene::{Assignment, Gradebook, GradedFile, Roster, i18n::say, with_titles};
 use serde_json::{Value, json};
 
-use super::{file, games::after, lesson};
+use super::{file, games::after, homework::board, lesson, source};
 
 const SET: &str = "problems-replicated-log";
-
-fn json_of(id: &str) -> String {
-    file(&format!("{id}/lesson.json"))
-}
-
-fn board(lesson: &Lesson) -> AnyBoard {
-    quorum_protocols::boards().into_iter().find(|board| board.id == lesson.scenario.protocol).expect("a board")
-}
 
 fn student(json: &str, name: &str) -> (HandIn, Game) {
     let lesson = Lesson::parse(json).expect("a lesson");
@@ -34,13 +26,13 @@ fn student(json: &str, name: &str) -> (HandIn, Game) {
 
 /// The first name whose first level in the set can be won, or can't.
 fn name_with(is_winnable: bool) -> String {
-    let has_par = |name: &String| student(&json_of(SET), name).1.steps[0].level().is_some_and(|it| it.par.is_some());
+    let has_par = |name: &String| student(&source(SET), name).1.steps[0].level().is_some_and(|it| it.par.is_some());
     (0..).map(|number| format!("Student {number}")).find(|name| has_par(name) == is_winnable).expect("one")
 }
 
 fn graded(id: &str, name: &str, step: &str) -> Session {
     let saved = Saved { step: step.to_owned(), ..Saved::default() };
-    let opening = Opening::new(student(&student_copy(&json_of(id)), name).1, saved);
+    let opening = Opening::new(student(&student_copy(&source(id)), name).1, saved);
     Session::open(board(&lesson(id)), Opening { is_graded: true, ..opening }).expect("it opens")
 }
 
@@ -92,7 +84,7 @@ fn the_finale_shows_no_attack_on_a_level_that_the_student_has_not_won() {
 #[test]
 fn a_copy_for_students_does_not_say_which_levels_can_be_won() {
     for id in [SET, "invent-paxos", "invent-two-phase-commit"] {
-        let copy = student_copy(&json_of(id));
+        let copy = student_copy(&source(id));
         let pars = Vec::from_iter(copy.split("\"par\": ").skip(1));
         assert!(pars.len() > 5 && pars.iter().all(|rest| rest.starts_with('0')) && !copy.contains("blocker"), "{id}");
     }
@@ -100,7 +92,7 @@ fn a_copy_for_students_does_not_say_which_levels_can_be_won() {
 
 #[test]
 fn how_a_name_is_written_does_not_change_its_problems() {
-    let levels = |name: &str| student(&json_of(SET), name).1.steps;
+    let levels = |name: &str| student(&source(SET), name).1.steps;
     for name in ["cheat, carl", "CARL  CHEAT.", "Carl-Cheat", "CheatCarl"] {
         assert!(levels(name) == levels("Carl Cheat"), "{name}");
     }
@@ -110,7 +102,7 @@ fn how_a_name_is_written_does_not_change_its_problems() {
 /// Grades with the lesson and with its copy for students, which have to agree. Returns the table and Gradescope's file.
 fn table(id: &str, class: &[HandIn]) -> (String, String) {
     let prose = Prose::parse(&file(&format!("{id}/en.md"))).expect("a text");
-    let [original, copy] = [json_of(id), student_copy(&json_of(id))].map(|json| {
+    let [original, copy] = [source(id), student_copy(&source(id))].map(|json| {
         let grade =
             |it: &HandIn| GradedFile { file: it.name.clone(), grade: quorum_dispatch::grade(&json, &it.write()) };
         let files = Vec::from_iter(class.iter().map(grade));
@@ -128,7 +120,7 @@ fn call(answer: &str) -> StepWork {
 
 #[test]
 fn the_last_call_counts_until_the_level_is_won_and_the_table_has_the_feedback() {
-    let [(mut winner, game), (mut caller, impossible)] = [true, false].map(|it| student(&json_of(SET), &name_with(it)));
+    let [(mut winner, game), (mut caller, impossible)] = [true, false].map(|it| student(&source(SET), &name_with(it)));
     let (raft, step) = (board(&lesson(SET)), "two-winners");
     let reasons = impossible.steps[0].level().expect("a level").reasons.iter();
     let (right, wrong): (Vec<_>, Vec<_>) = reasons.partition(|id| impossible.is_reason(raft, 0, id) == Ok(true));
@@ -146,7 +138,7 @@ fn the_last_call_counts_until_the_level_is_won_and_the_table_has_the_feedback() 
     [call(right[0]), StepWork { hint: true, ..StepWork::default() }].into_iter().for_each(|it| caller.add(step, it));
     for hand_in in [&winner, &caller] {
         assert_eq!(
-            quorum_dispatch::grade(&json_of(SET), &hand_in.write()).expect("a grade").steps[0],
+            quorum_dispatch::grade(&source(SET), &hand_in.write()).expect("a grade").steps[0],
             StepGrade::Solved
         );
     }
@@ -156,7 +148,7 @@ fn the_last_call_counts_until_the_level_is_won_and_the_table_has_the_feedback() 
 #[test]
 fn calling_every_level_impossible_earns_nothing_and_identical_long_runs_are_pointed_out() {
     let (id, paxos) = ("invent-paxos", board(&lesson("invent-paxos")));
-    let [(mut ada, game), (mut bob, _), (mut cy, _)] = ["Ada", "Bob", "Cy"].map(|name| student(&json_of(id), name));
+    let [(mut ada, game), (mut bob, _), (mut cy, _)] = ["Ada", "Bob", "Cy"].map(|name| student(&source(id), name));
     let mut long = 0;
     for (index, step) in game.steps.iter().enumerate().filter(|(_, step)| step.level().is_some()) {
         cy.add(step.id(), call(StepWork::CALL));
@@ -212,7 +204,7 @@ fn edited(lesson: &Value, work: Work) -> Result<Value, String> {
 
 #[test]
 fn the_editor_gets_a_levels_par_and_its_repair_from_the_checker() {
-    let mut set: Value = json_of(SET).parse().expect("JSON");
+    let mut set: Value = source(SET).parse().expect("JSON");
     set["steps"].as_array_mut().expect("steps").truncate(1);
     set["steps"][0]["level"]
         .as_object_mut()

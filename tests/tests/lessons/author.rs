@@ -41,8 +41,7 @@ pub(super) fn lesson_of(scenario: &Value, steps: &[&Value]) -> Value {
 
 /// Plays in the sandbox. Each action happens at its time in microseconds, and the run ends at `end_us`.
 fn played(scenario: &Value, actions: &[(u64, &str)], end_us: u64) -> Work {
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::Open(serde_json::from_value(scenario.clone()).expect("a scenario"))).expect("it opens");
+    let (mut lab, _) = crate::start(Command::Open(serde_json::from_value(scenario.clone()).expect("a scenario")));
     for (to_us, label) in actions {
         lab.ask(Command::Advance { to_us: *to_us }).expect("time passes");
         lab.ask(Command::Act { label: (*label).to_owned() }).expect("it's possible");

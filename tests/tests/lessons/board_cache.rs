@@ -1,13 +1,6 @@
 //! The cache's board: an old price only raises the alarm once it does harm, and the cache says why it rejects a Set.
 
-use quorum_board::{
-    frame::Frame,
-    table::{Exhibit, Mood, Shelf},
-};
-use quorum_kernel::inspect::ItemState;
-use quorum_scene::i18n::say;
-
-use super::games::frame_after;
+use super::board_parts::*;
 
 const GAME: &str = "stale-cache";
 const LOOK: &str = "request c1 get pizza";
@@ -16,8 +9,7 @@ const DELETE: &str = "deliver n2>n1 delete";
 const SET: &str = "deliver c1>n1 set";
 
 fn copies(frame: &Frame) -> &Shelf {
-    let Exhibit::Shelf(shelf) = &frame.table.columns[0].exhibits[0] else { panic!("the cache has no shelf") };
-    shelf
+    shelf(&frame.table.columns[0].exhibits[0])
 }
 
 #[test]
@@ -34,7 +26,6 @@ fn an_old_copy_only_hurts_if_no_delete_is_coming() {
 #[test]
 fn the_cache_rejects_a_set_whose_lease_was_canceled() {
     let end = frame_after(GAME, "past-the-lease", &[LOOK, "deliver n2>c1 row", RAISE, DELETE, SET]);
-    let said: Vec<_> = end.remarks.iter().map(|remark| (remark.is_refusal, say(&remark.words))).collect();
-    assert_eq!(said, [(true, "Lease 1 is no longer valid. I reject 10.".to_owned())]);
+    assert_refuses(&end, "Lease 1 is no longer valid. I reject 10.");
     assert_eq!((copies(&end).items.len(), copies(&end).lost.len()), (0, 1));
 }

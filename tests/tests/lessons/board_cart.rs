@@ -1,10 +1,6 @@
 //! The cart's board: which item is wrong, and what a phone says about a dot.
 
-use quorum_board::table::{Exhibit, Mood};
-use quorum_kernel::inspect::ItemState;
-use quorum_scene::i18n::say;
-
-use super::games::frame_after;
+use super::board_parts::*;
 
 const GAME: &str = "returning-item";
 
@@ -26,8 +22,7 @@ fn a_phone_only_takes_a_removed_dot_back_with_the_shortcut() {
     {
         let frame = frame_after(GAME, level, &moves);
         assert_eq!(say(&frame.remarks.last().expect("Ada says why").words), words);
-        let Exhibit::Shelf(dots) = &frame.table.people[0].exhibits[1] else { panic!("{level}") };
-        assert_eq!(dots.lost.len(), removed, "{level}");
+        assert_eq!(shelf(&frame.table.people[0].exhibits[1]).lost.len(), removed, "{level}");
     }
 }
 

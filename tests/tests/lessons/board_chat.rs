@@ -1,10 +1,6 @@
 //! The chat's board: who is confused by which post, and the numbers on letters.
 
-use quorum_board::table::{Exhibit, Mood};
-use quorum_kernel::inspect::ItemState;
-use quorum_scene::i18n::say;
-
-use super::games::frame_after;
+use super::board_parts::*;
 
 const GAME: &str = "happened-before";
 const OVERTAKE: [&str; 3] = ["deliver c1>c2 post#1", "request c2 post Yes!", "deliver c2>c3 post#1"];

@@ -1,20 +1,15 @@
 //! The checkout's board: the databases' tables, and what a bug costs Ada.
 
-use quorum_board::{
-    frame::Frame,
-    table::{Column, Exhibit, Mood},
-};
-use quorum_scene::i18n::say;
+use quorum_board::table::Column;
 
-use super::games::frame_after;
+use super::board_parts::*;
 
 const GAME: &str = "unheard-order";
 
 /// The rows on all of a server's shelves.
 fn rows(column: &Column) -> Vec<String> {
     let mut rows = Vec::new();
-    for exhibit in &column.exhibits {
-        let Exhibit::Shelf(shelf) = exhibit else { panic!("{exhibit:?}") };
+    for shelf in column.exhibits.iter().map(shelf) {
         rows.extend(shelf.items.iter().map(|item| say(&item.words)));
         rows.extend(shelf.lost.iter().map(|item| format!("lost {}", say(&item.words))));
     }

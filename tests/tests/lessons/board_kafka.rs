@@ -1,21 +1,8 @@
 //! Kafka's board: both partitions with their leaders, and the order in which the chef has read them.
 
-use quorum_board::table::{Exhibit, Mood, Shelf};
-use quorum_kernel::inspect::ItemState;
-use quorum_scene::i18n::say;
-
-use super::games::frame_after;
+use super::board_parts::*;
 
 const GAME: &str = "kafka-partitions";
-
-fn shelf(exhibit: &Exhibit) -> &Shelf {
-    let Exhibit::Shelf(shelf) = exhibit else { panic!("{exhibit:?}") };
-    shelf
-}
-
-fn items(exhibit: &Exhibit) -> Vec<(&str, ItemState)> {
-    shelf(exhibit).items.iter().map(|item| (item.value.as_str(), item.state)).collect()
-}
 
 #[test]
 fn the_chef_keeps_her_reading_order_across_partitions_and_reads_each_offset_once() {
@@ -35,8 +22,7 @@ fn the_chef_keeps_her_reading_order_across_partitions_and_reads_each_offset_once
     let table = frame_after(GAME, "cancel-the-soup", &moves).table;
     assert_eq!(items(&table.people[2].exhibits[0]), [("cancel-soup", ItemState::Open), ("soup", ItemState::Wrong)]);
     assert!(table.alarm.is_some() && table.people.iter().all(|person| person.mood == Mood::Hurt));
-    let roles: Vec<_> = table.columns.iter().filter_map(|column| column.status.as_ref()).map(say).collect();
-    assert_eq!(roles, ["leads partition 0", "leads partition 1"]);
+    assert_eq!(roles(&table), ["leads partition 0", "leads partition 1"]);
 }
 
 #[test]

@@ -1,24 +1,18 @@
 //! PBFT's board: the votes that each honest server has counted, and the tickets that people hold.
 
-use quorum_board::{
-    frame::Frame,
-    table::{Exhibit, Mood},
-};
-use quorum_kernel::inspect::{Item, ItemState};
-use quorum_scene::i18n::say;
+use quorum_kernel::inspect::Item;
 
-use super::games::frame_after;
+use super::board_parts::*;
 
 const GAME: &str = "one-liar";
 
 /// The votes in a column. One that was counted twice has a `?`.
 fn votes(frame: &Frame, column: usize) -> Vec<String> {
-    let Exhibit::Shelf(shelf) = &frame.table.columns[column].exhibits[0] else { panic!("it has no shelf") };
     let vote = |item: &Item| {
         let mark = if item.state == ItemState::Wrong { "?" } else { "" };
         format!("{} for {}{mark}", item.value, item.owner.expect("a vote is for a person"))
     };
-    shelf.items.iter().map(vote).collect()
+    shelf(&frame.table.columns[column].exhibits[0]).items.iter().map(vote).collect()
 }
 
 #[test]
@@ -33,8 +27,7 @@ fn a_seat_that_is_sold_twice_shows_the_vote_that_was_counted_twice() {
 #[test]
 fn an_honest_server_refuses_a_second_proposal_and_keeps_its_vote() {
     let end = frame_after(GAME, "on-your-own", &["deliver n1>n2 propose", "deliver c3>n2 propose"]);
-    let said: Vec<_> = end.remarks.iter().map(|remark| (remark.is_refusal, say(&remark.words))).collect();
-    assert_eq!(said, [(true, "No, I’ve already chosen c1.".to_owned())]);
+    assert_refuses(&end, "No, I’ve already chosen c1.");
     assert_eq!(votes(&end, 1), ["n1 for c1", "n2 for c1"]);
     assert_eq!(end.table.alarm, None);
 }

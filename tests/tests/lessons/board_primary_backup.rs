@@ -1,20 +1,11 @@
 //! The board of primary-backup replication shows what a failover has lost, and needs no moves for heartbeats.
 
-use quorum_board::{
-    frame::Frame,
-    table::{Exhibit, Mood},
-};
-use quorum_scene::i18n::say;
-
-use super::games::frame_after;
+use super::board_parts::*;
 
 /// How many things each server has, and how many are crossed out.
 fn shelves(frame: &Frame) -> Vec<(usize, usize)> {
-    let counts = frame.table.columns.iter().map(|column| match &column.exhibits[0] {
-        Exhibit::Shelf(shelf) => (shelf.items.len(), shelf.lost.len()),
-        other => panic!("{other:?}"),
-    });
-    counts.collect()
+    let shelves = frame.table.columns.iter().map(|column| shelf(&column.exhibits[0]));
+    shelves.map(|shelf| (shelf.items.len(), shelf.lost.len())).collect()
 }
 
 #[test]
@@ -44,8 +35,7 @@ fn when_the_link_is_back_one_primary_steps_down_and_says_what_it_erases() {
 fn a_removed_tail_still_calls_itself_the_tail_and_lacks_the_booking() {
     let moves = ["cut n3|n4", "timeout n4", "request c1 put seat booking", "deliver n1>n2 copy", "request c2 get seat"];
     let frame = frame_after("chain-replication", "two-tails", &moves);
-    let roles = frame.table.columns.iter().filter_map(|column| column.status.as_ref().map(say));
-    assert_eq!(roles.collect::<Vec<_>>(), ["head", "tail", "tail"]);
+    assert_eq!(roles(&frame.table), ["head", "tail", "tail"]);
     assert_eq!(shelves(&frame), [(1, 0), (1, 0), (0, 1), (2, 1)]);
     assert_eq!(frame.table.alarm.as_ref().map(say).as_deref(), Some("c2 doesn’t see c1’s booking!"));
 }

@@ -1,12 +1,8 @@
 //! The quorum store's board shows which servers a write and a read have reached.
 
-use quorum_board::{
-    frame::Frame,
-    table::{CellState, Exhibit, Mood},
-};
-use quorum_scene::i18n::say;
+use quorum_board::table::CellState;
 
-use super::games::frame_after;
+use super::board_parts::*;
 
 fn after(step: &str, moves: &[&str]) -> Frame {
     let saved = ["request c1 put price 25", "deliver n1>n2 write"];

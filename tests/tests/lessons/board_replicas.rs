@@ -1,9 +1,6 @@
 //! Kafka's board with one partition: who's in sync, and what a lost or doubled order costs Ada.
 
-use quorum_board::{frame::Frame, table::Mood};
-use quorum_scene::i18n::say;
-
-use super::games::frame_after;
+use super::board_parts::*;
 
 #[test]
 fn a_woken_follower_leads_without_the_order_that_it_slept_through() {
@@ -12,8 +9,7 @@ fn a_woken_follower_leads_without_the_order_that_it_slept_through() {
     assert!(leaderless.alarm.is_none(), "the frozen leader still has the order");
 
     let Frame { table, remarks, .. } = frame_after("kafka-campaign", "any-broker-leads", &moves);
-    let roles: Vec<_> = table.columns.iter().filter_map(|column| column.status.as_ref()).map(say).collect();
-    assert_eq!(roles, ["out of sync", "leader, 1 in sync", "out of sync"]);
+    assert_eq!(roles(&table), ["out of sync", "leader, 1 in sync", "out of sync"]);
     assert!(table.alarm.is_some() && table.people[0].mood == Mood::Hurt);
     assert!(remarks.iter().any(|remark| say(&remark.words) == "I lead now, and my log has no orders."));
 }

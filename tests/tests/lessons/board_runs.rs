@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use quorum_board::{
-    AnyBoard, Appraisal, Game, Solution,
+    Appraisal, Solution,
     frame::{Frame, Letter, Verb},
 };
 use quorum_kernel::digest;
@@ -11,7 +11,7 @@ use quorum_lesson::{BoardRun, PreparedRun, Question};
 use quorum_scene::{Command, i18n::say};
 use serde_json::json;
 
-use super::{file, lesson};
+use super::{file, games::game, lesson};
 
 fn all() -> Vec<PreparedRun> {
     serde_json::from_str(&file("runs.json")).expect("a list of runs")
@@ -21,14 +21,8 @@ fn prepared(id: &str) -> BoardRun {
     all().into_iter().find(|it| it.id == id).expect(id).run
 }
 
-fn game(run: &BoardRun) -> (Game, AnyBoard) {
-    let lesson = lesson(&run.lesson);
-    let board = quorum_protocols::boards().into_iter().find(|board| board.id == lesson.scenario.protocol);
-    (lesson.game().expect("a game"), board.expect("a board"))
-}
-
 fn frame(run: &BoardRun) -> Frame {
-    let (game, board) = game(run);
+    let (game, board) = game(&run.lesson);
     game.sandbox(board, &run.position())
         .unwrap_or_else(|fault| panic!("{}: {fault:?}", run.name))
         .frames
@@ -41,7 +35,7 @@ fn at_end(run: &BoardRun) -> Frame {
 }
 
 fn with_rule(run: &BoardRun, option: &str) -> BoardRun {
-    BoardRun { rules: game(run).0.with_option(run.rules.clone(), option), ..run.clone() }
+    BoardRun { rules: game(&run.lesson).0.with_option(run.rules.clone(), option), ..run.clone() }
 }
 
 #[test]
@@ -106,7 +100,7 @@ fn letting_go_does_not_end_a_run_and_a_move_in_the_past_replaces_the_later_ones(
 }
 
 fn appraise(run: &BoardRun, goal: &str, verbs: serde_json::Value) -> Appraisal {
-    let (game, board) = game(run);
+    let (game, board) = game(&run.lesson);
     let verbs = serde_json::from_value(verbs).expect("verbs");
     let run =
         BoardRun { question: Question { goals: vec![goal.to_owned()], verbs, ..Question::default() }, ..run.clone() };
@@ -148,14 +142,14 @@ fn a_broken_run_gets_an_error_and_an_odd_one_is_repaired() {
     }
     assert_eq!(with("at", json!(999)).map(|run| run.at), Ok(prepared("raft").moves.len()));
     let stranger = with("moves", json!(["crash n9", "crash n1"])).expect("it can be read");
-    let (game, board) = game(&stranger);
+    let (game, board) = game(&stranger.lesson);
     assert!(say(&game.sandbox(board, &stranger.position()).expect_err("no such node").problem).contains("“n9”"));
 }
 
 #[test]
 fn a_run_goes_on_with_the_clock_from_the_same_position() {
     for PreparedRun { id, run, .. } in all() {
-        let (game, board) = game(&run);
+        let (game, board) = game(&run.lesson);
         let verbs = Verb::ALL
             .iter()
             .filter(|(verb, _)| ![Verb::Request, Verb::Wait].contains(verb))
@@ -191,7 +185,7 @@ fn a_run_goes_on_with_the_clock_from_the_same_position() {
 #[test]
 fn the_makers_suggestion_becomes_small_enough_to_search() {
     let mut run = prepared("raft");
-    let (game, board) = game(&run);
+    let (game, board) = game(&run.lesson);
     let level = game.steps.iter().filter_map(|step| step.level()).find(|it| it.id == "two-crowns").expect("a level");
     run.question.goals = vec![level.id.clone()];
     run.allow_moves_for(level, &game);

@@ -1,9 +1,6 @@
 //! The checkout's board with one ticket: a canceled order, and who pays for it.
 
-use quorum_board::table::{Exhibit, Mood};
-use quorum_scene::i18n::say;
-
-use super::games::frame_after;
+use super::board_parts::*;
 
 const GAME: &str = "refund-first";
 

@@ -9,8 +9,7 @@ use crate::act;
 
 /// Runs the commands, makes a step, and plays it as a learner would. Returns the step.
 fn repeat(scenario: Value, commands: impl IntoIterator<Item = Command>) -> Value {
-    let mut lab = quorum_tests::engine();
-    let mut original = lab.ask(Command::Open(serde_json::from_value(scenario).expect("a scenario"))).expect("it opens");
+    let (mut lab, mut original) = crate::start(Command::Open(serde_json::from_value(scenario).expect("a scenario")));
     for command in commands {
         original = lab.ask(command).expect("it's possible");
     }

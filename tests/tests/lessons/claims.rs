@@ -1,4 +1,4 @@
-//! Mistakes that the lesson check finds in a lesson's claims, with one test per rule.
+//! Mistakes that the lesson check finds in a lesson's claims, with one case per rule.
 
 use quorum_dispatch::check;
 use quorum_lesson::Lesson;
@@ -14,24 +14,6 @@ fn a_valid_step_passes() {
 }
 
 #[test]
-fn a_step_fails_without_the_cluster_it_needs() {
-    let step = with(two_leaders(), "cluster", Value::Null);
-    assert_eq!(
-        check_error(step),
-        "steps[0].break.solution: the solution has to make “election-safety” false, but it’s still true at the end (term 1: leader n3, term 2: no leader and term 3: leader n5). The solution ends after event 155, “deliver n1>n5 AppendResponse#8” at 0.983 s"
-    );
-}
-
-#[test]
-fn a_property_that_is_broken_from_the_start_is_found() {
-    let start = two_leaders()["break"]["solution"].clone();
-    assert_eq!(
-        check_error(with(two_leaders(), "start", start)),
-        "steps[0].break.property: the property is already false when the step starts, so the learner has nothing to break. Change “start”, or choose another property"
-    );
-}
-
-#[test]
 fn a_solution_over_budget_is_found_even_if_the_budget_omits_the_fault() {
     let says = |used| {
         format!(
@@ -40,31 +22,6 @@ fn a_solution_over_budget_is_found_even_if_the_budget_omits_the_fault() {
     };
     assert_eq!(check_error(with(two_leaders(), "budget", json!({"cuts": 3}))), says(3));
     assert_eq!(check_error(with(two_leaders(), "budget", json!({"crashes": 9}))), says(0));
-}
-
-#[test]
-fn a_par_that_the_solution_beats_is_found() {
-    assert_eq!(
-        check_error(with(two_leaders(), "par", json!(5))),
-        "steps[0].break.par: “par” is 5, but the solution only needs 4 actions. Set “par” to 4"
-    );
-}
-
-#[test]
-fn a_solution_that_uses_a_forbidden_action_is_found() {
-    assert_eq!(
-        check_error(with(two_leaders(), "controls", json!(["crash", "heal"]))),
-        "steps[0].break.solution[0].act: the solution uses “cut”, but this step doesn’t allow that action. Add it to “controls”"
-    );
-}
-
-#[test]
-fn a_hint_that_would_appear_immediately_is_found() {
-    let hints = json!([{"id": "h", "when": {"no-leader": {}}}]);
-    assert_eq!(
-        check_error(with(two_leaders(), "hints", hints)),
-        "steps[0].break.hints[0].when: the condition is already true when the step starts, so the hint would appear immediately. Use a condition that becomes true later"
-    );
 }
 
 #[test]
@@ -90,41 +47,6 @@ fn a_script_with_too_many_events_is_found() {
     assert!(found.starts_with("steps[0].watch.start: the moves cause more than 50,000 events. "), "{found}");
 }
 
-#[test]
-fn a_solution_that_misses_its_goal_is_found() {
-    let reach = json!({"reach": {
-        "id": "r",
-        "until": {"leader": {"term-at-least": 2}},
-        "solution": [{"run-until": {"leader": {}}}],
-    }});
-    assert_eq!(
-        check_error(reach),
-        "steps[0].reach.until: the solution has to make the condition true, but it’s still false at the end (no election is running). The solution ends after event 7, “deliver n4>n3 Vote#1” at 0.183 s"
-    );
-}
-
-#[test]
-fn a_condition_that_never_becomes_true_is_found() {
-    let watch = json!({"watch": {
-        "id": "w",
-        "start": [{"act": "crash n1"}, {"act": "crash n2"}, {"act": "crash n3"}],
-        "until": {"leader": {}},
-    }});
-    assert_eq!(
-        check_error(watch),
-        "steps[0].watch.until: the condition doesn’t become true within a minute of simulated time (n5 has 1 of the 3 votes it needs)"
-    );
-}
-
-#[test]
-fn a_condition_that_is_true_from_the_start_is_found() {
-    let watch = json!({"watch": {"id": "w", "start": [{"run-until": {"leader": {}}}], "until": {"leader": {}}}});
-    assert_eq!(
-        check_error(watch),
-        "steps[0].watch.until: the condition is already true when the step starts, so the learner has nothing to do. Use a condition that becomes true later"
-    );
-}
-
 /// A prediction whose moves end with a leader in term 1.
 fn prediction(first: Value, second: Value) -> Value {
     json!({"predict": {
@@ -132,22 +54,6 @@ fn prediction(first: Value, second: Value) -> Value {
         "moves": [{"run-until": {"leader": {}}}],
         "answers": [{"id": "a", "when": first}, {"id": "b", "when": second}],
     }})
-}
-
-#[test]
-fn a_prediction_with_two_true_answers_is_found() {
-    assert_eq!(
-        check_error(prediction(json!({"leader": {}}), json!({"term-at-least": 1}))),
-        "steps[0].predict.answers: exactly one answer has to be true after the moves, but the list of true answers is [\"a\", \"b\"]"
-    );
-}
-
-#[test]
-fn a_prediction_with_no_true_answer_is_found() {
-    assert_eq!(
-        check_error(prediction(json!({"no-leader": {}}), json!({"term-at-least": 2}))),
-        "steps[0].predict.answers: exactly one answer has to be true after the moves, but the list of true answers is []"
-    );
 }
 
 #[test]
@@ -169,4 +75,68 @@ fn missing_text_for_a_step_or_an_answer_is_found() {
         text_problems(&lesson, "# Title\n\n## q\n### Quiz\nRead.\n\n#### Question\nWhich?\n\n- (a) This.\n"),
         ["line 3: step “q” has no text for the answer “b”. Add “- (b) …”"]
     );
+}
+
+#[test]
+fn a_false_claim_about_a_property_to_break_is_found() {
+    for (step, expected) in [
+        (
+            with(two_leaders(), "cluster", Value::Null),
+            "steps[0].break.solution: the solution has to make “election-safety” false, but it’s still true at the end (term 1: leader n3, term 2: no leader and term 3: leader n5). The solution ends after event 155, “deliver n1>n5 AppendResponse#8” at 0.983 s",
+        ),
+        (
+            with(two_leaders(), "start", two_leaders()["break"]["solution"].clone()),
+            "steps[0].break.property: the property is already false when the step starts, so the learner has nothing to break. Change “start”, or choose another property",
+        ),
+        (
+            with(two_leaders(), "par", json!(5)),
+            "steps[0].break.par: “par” is 5, but the solution only needs 4 actions. Set “par” to 4",
+        ),
+        (
+            with(two_leaders(), "controls", json!(["crash", "heal"])),
+            "steps[0].break.solution[0].act: the solution uses “cut”, but this step doesn’t allow that action. Add it to “controls”",
+        ),
+        (
+            with(two_leaders(), "hints", json!([{"id": "h", "when": {"no-leader": {}}}])),
+            "steps[0].break.hints[0].when: the condition is already true when the step starts, so the hint would appear immediately. Use a condition that becomes true later",
+        ),
+    ] {
+        assert_eq!(check_error(step), expected);
+    }
+}
+
+#[test]
+fn a_false_claim_about_a_condition_is_found() {
+    for (step, expected) in [
+        (
+            json!({"reach": {
+                "id": "r",
+                "until": {"leader": {"term-at-least": 2}},
+                "solution": [{"run-until": {"leader": {}}}],
+            }}),
+            "steps[0].reach.until: the solution has to make the condition true, but it’s still false at the end (no election is running). The solution ends after event 7, “deliver n4>n3 Vote#1” at 0.183 s",
+        ),
+        (
+            json!({"watch": {
+                "id": "w",
+                "start": [{"act": "crash n1"}, {"act": "crash n2"}, {"act": "crash n3"}],
+                "until": {"leader": {}},
+            }}),
+            "steps[0].watch.until: the condition doesn’t become true within a minute of simulated time (n5 has 1 of the 3 votes it needs)",
+        ),
+        (
+            json!({"watch": {"id": "w", "start": [{"run-until": {"leader": {}}}], "until": {"leader": {}}}}),
+            "steps[0].watch.until: the condition is already true when the step starts, so the learner has nothing to do. Use a condition that becomes true later",
+        ),
+        (
+            prediction(json!({"leader": {}}), json!({"term-at-least": 1})),
+            "steps[0].predict.answers: exactly one answer has to be true after the moves, but the list of true answers is [\"a\", \"b\"]",
+        ),
+        (
+            prediction(json!({"no-leader": {}}), json!({"term-at-least": 2})),
+            "steps[0].predict.answers: exactly one answer has to be true after the moves, but the list of true answers is []",
+        ),
+    ] {
+        assert_eq!(check_error(step), expected);
+    }
 }

@@ -7,9 +7,9 @@ use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
-use super::{curriculum, file, guided_folders, lesson, one_step_lesson, two_leaders, with};
-
-const SOLUTION: [&str; 4] = ["cut n1|n3", "cut n1|n4", "cut n2|n3", "cut n2|n4"];
+use super::{
+    curriculum, file, guided_folders, learner::HALVES as SOLUTION, lesson, one_step_lesson, two_leaders, with,
+};
 
 fn attempt(lab: &mut Engine) -> Option<Attempt> {
     let Ok(Reply::Attempt(attempt)) = lab.handle(Command::Attempt) else { panic!("a run is open") };
@@ -17,11 +17,12 @@ fn attempt(lab: &mut Engine) -> Option<Attempt> {
 }
 
 /// Ada's hand-in for a lesson with this step. She acts, and then lets two seconds pass.
-fn play(step: &Value, actions: &[&str]) -> Value {
-    let (mut lab, mut hand_in) = (quorum_tests::engine(), HandIn::new("one"));
-    hand_in.name = "Ada".to_owned();
-    let source = LessonSource::new("one", student_copy(&one_step_lesson(step.clone())));
-    lab.ask(Command::OpenLesson(LessonSource { seed: Some(hand_in.seed()), ..source })).expect("it opens");
+pub fn play(step: &Value, actions: &[&str]) -> Value {
+    let mut hand_in = HandIn { name: "Ada".to_owned(), ..HandIn::new("one") };
+    let json = one_step_lesson(step.clone());
+    let seed = Some(hand_in.seed_in(&Lesson::parse(&json).expect("it's valid")));
+    let source = LessonSource { seed, ..LessonSource::new("one", student_copy(&json)) };
+    let (mut lab, _) = crate::start(Command::OpenLesson(source));
     for label in actions {
         lab.ask(Command::Act { label: (*label).to_owned() }).expect(label);
     }
@@ -160,8 +161,7 @@ fn an_earlier_attempt_does_not_change_how_a_step_starts() {
     let step = with(two_leaders(), "start", json!([{"run-for-ms": 5}, {"act": "crash n1"}]));
     let mut json: Value = one_step_lesson(two_leaders()).parse().expect("JSON");
     json["steps"] = json!([two_leaders(), with(step, "id", "c".into())]);
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::OpenLesson(LessonSource::new("one", json.to_string()))).expect("it opens");
+    let (mut lab, _) = crate::start(Command::OpenLesson(LessonSource::new("one", json.to_string())));
     lab.ask(Command::Act { label: "crash n2".to_owned() }).expect("n2 is up");
     assert_eq!(lab.ask(Command::Step { index: 1 }).expect("it starts").clock.event_us, 5_000);
 }

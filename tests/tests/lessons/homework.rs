@@ -21,7 +21,7 @@ fn sets() -> Vec<Lesson> {
     games.iter().map(|game| lesson(game.practice.as_ref().expect("each game leads to its practice"))).collect()
 }
 
-fn board(set: &Lesson) -> AnyBoard {
+pub fn board(set: &Lesson) -> AnyBoard {
     quorum_protocols::boards().into_iter().find(|board| board.id == set.scenario.protocol).expect("a board")
 }
 

@@ -4,7 +4,7 @@ use std::fs;
 
 use quorum_lesson::{StepTask, prose::Prose};
 use quorum_protocols::family_of;
-use quorum_scene::{Command, FixStatus, LessonSource, Scene, TaskView, i18n::say};
+use quorum_scene::{Command, FixStatus, Scene, TaskView, i18n::say};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
@@ -64,11 +64,9 @@ fn the_check_refuses_a_right_rule_that_is_stuck_or_loses_an_earlier_gain() {
 
 /// Sends commands in a step of a lesson, and lets the run that they start play to its end.
 fn after(edition: &str, step: u32, command: Command) -> Scene {
-    let mut engine = quorum_tests::engine();
-    let source = LessonSource::new(&lesson(edition).id, file(&format!("{edition}/lesson.json")));
-    let commands = [Command::OpenLesson(source), Command::StartAt { index: step }, command];
-    let mut scene =
-        commands.map(|command| engine.ask(command).expect("it's allowed")).into_iter().last().expect("three");
+    let (mut engine, _) = super::traces::open_folder(edition);
+    crate::ask(&mut engine, Command::StartAt { index: step });
+    let mut scene = crate::ask(&mut engine, command);
     for _ in 0..200 {
         match &scene.lesson.as_ref().expect("a lesson").task {
             TaskView::Fix { chosen: Some((_, FixStatus::Replaying)), .. } | TaskView::Break { violated: None, .. } => {}

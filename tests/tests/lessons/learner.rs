@@ -1,6 +1,6 @@
 //! What a learner sees during a step: the budget, notes and hints, the allowed actions, and when the step is done.
 
-use quorum_scene::{BudgetView, Command, LessonSource, LessonView, NoteAnchor, Problem, Scene, TaskView, i18n::say};
+use quorum_scene::{BudgetView, Command, LessonSource, LessonView, NoteAnchor, Scene, TaskView, i18n::say};
 use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
 use serde_json::{Value, json};
@@ -12,9 +12,7 @@ struct Learner(Engine);
 
 impl Learner {
     fn of(json: String) -> (Self, Scene) {
-        let mut lab = quorum_tests::engine();
-        let source = LessonSource::new("one", json);
-        let scene = lab.ask(Command::OpenLesson(source)).unwrap_or_else(|problem| panic!("{}", say(&problem.text)));
+        let (lab, scene) = crate::start(Command::OpenLesson(LessonSource::new("one", json)));
         (Self(lab), scene)
     }
 
@@ -28,10 +26,6 @@ impl Learner {
 
     fn act(&mut self, label: &str) -> Scene {
         self.ask(Command::Act { label: label.to_owned() })
-    }
-
-    fn try_act(&mut self, label: &str) -> Result<Scene, Problem> {
-        self.0.ask(Command::Act { label: label.to_owned() })
     }
 
     fn run_ms(&mut self, ms: u64) -> Scene {
@@ -62,16 +56,14 @@ fn budget_status(scene: &Scene) -> (Vec<String>, bool, Option<u32>) {
     (budget.iter().map(line).collect(), *within, *violated)
 }
 
-const HALVES: [&str; 4] = ["cut n1|n3", "cut n1|n4", "cut n2|n3", "cut n2|n4"];
+pub const HALVES: [&str; 4] = ["cut n1|n3", "cut n1|n4", "cut n2|n3", "cut n2|n4"];
 
 #[test]
 fn a_property_broken_within_the_budget_ends_the_step() {
     let (mut learner, scene) = Learner::at(two_leaders());
     assert_eq!((scene.nodes.len(), scene.mutant.as_deref()), (4, Some("counts-half")), "the step has its own cluster");
     assert_eq!(budget_status(&scene), (vec!["cuts 0/4".to_owned()], true, None));
-    for cut in HALVES {
-        learner.act(cut);
-    }
+    crate::act_all(&mut learner.0, &HALVES);
     let scene = learner.run_ms(1_000);
     assert_eq!(budget_status(&scene), (vec!["cuts 4/4".to_owned()], true, Some(4)));
     assert!(lesson(&scene).done);
@@ -85,17 +77,13 @@ fn exceeding_the_budget_does_not_end_the_step_and_stepping_back_restores_it() {
     let over = learner.act("pause n1");
     assert_eq!(budget_status(&over), (vec!["cuts 0/4".to_owned(), "pauses 1/0".to_owned()], false, None));
     learner.act("resume n1");
-    for cut in HALVES {
-        learner.act(cut);
-    }
+    crate::act_all(&mut learner.0, &HALVES);
     let broken = learner.run_ms(1_000);
     assert_eq!(budget_status(&broken).2, Some(6), "every action counts, even if it isn't a fault");
     assert!(!lesson(&broken).done);
     let back = learner.ask(Command::Seek { event: 0 });
     assert_eq!(budget_status(&back), (vec!["cuts 0/4".to_owned()], true, None));
-    for cut in HALVES {
-        learner.act(cut);
-    }
+    crate::act_all(&mut learner.0, &HALVES);
     let broken = learner.run_ms(1_000);
     assert!(lesson(&broken).done && budget_status(&broken).1, "the new branch has its own budget");
     let first = learner.ask(Command::Branch { id: 0 });
@@ -137,11 +125,11 @@ fn a_saved_run_keeps_its_used_budget() {
 fn only_the_actions_that_the_step_allows_are_possible() {
     let (mut learner, scene) = Learner::at(with(two_leaders(), "controls", json!(["cut", "heal"])));
     assert_eq!(lesson(&scene).controls.as_deref(), Some(&["cut".to_owned(), "heal".to_owned()][..]));
-    let refused = learner.try_act("crash n1").expect_err("the step doesn't allow it");
+    let refused = learner.0.ask(crate::act("crash n1")).expect_err("the step doesn't allow it");
     assert_eq!(say(&refused.text), "You can’t use “crash” in this step. You can only use cut and heal.");
     learner.act("cut n1|n2");
     let (mut idle, _) = Learner::at(with(two_leaders(), "controls", json!([])));
-    let refused = idle.try_act("cut n1|n2").expect_err("the step allows no actions");
+    let refused = idle.0.ask(crate::act("cut n1|n2")).expect_err("the step allows no actions");
     assert!(say(&refused.text).starts_with("You don’t need any manual actions in this step"), "{}", say(&refused.text));
 }
 

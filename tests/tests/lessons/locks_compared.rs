@@ -1,22 +1,13 @@
 //! Checks what the text of `locks-compared` claims about the five locks that it shows side by side.
 
-use std::{fs, path::Path};
-
 use quorum_kernel::{Arg, inspect::Icon};
-use quorum_scene::{Command, LessonSource, Scene};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, Scene};
 
-const ID: &str = "locks-compared";
-
-fn ask(lab: &mut Engine, command: Command) -> Scene {
-    lab.handle(command).expect("it is possible").into_scene().expect("a scene")
-}
+use crate::ask;
 
 /// The five clusters when a step is done after these moves, and three seconds later.
 fn after(step: u32, moves: &[&str]) -> Vec<[Scene; 2]> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons").join(ID).join("lesson.json");
-    let mut lab = quorum_tests::engine();
-    ask(&mut lab, Command::OpenLesson(LessonSource::new(ID, fs::read_to_string(path).expect("the lesson"))));
+    let (mut lab, _) = super::traces::open_folder("locks-compared");
     let mut own = ask(&mut lab, Command::Step { index: step });
     for label in moves {
         own = ask(&mut lab, Command::Act { label: (*label).to_owned() });
@@ -29,8 +20,7 @@ fn after(step: u32, moves: &[&str]) -> Vec<[Scene; 2]> {
     let others = lesson.comparisons.iter().cloned().zip(lesson.compared_actions.iter().cloned());
     let runs = [((*own.scenario).clone(), lesson.manual_actions.clone())].into_iter().chain(others);
     let follow = |(scenario, actions): (_, Vec<_>)| {
-        let mut lab = quorum_tests::engine();
-        ask(&mut lab, Command::OpenComparison(Box::new(scenario)));
+        let (mut lab, _) = crate::start(Command::OpenComparison(Box::new(scenario)));
         let at = |later| Command::Follow { manual_actions: actions.clone(), to_us: own.clock.now_us + later };
         [0, 3_000_000].map(|later| ask(&mut lab, at(later)))
     };

@@ -8,6 +8,7 @@ mod board_chat;
 mod board_chats;
 mod board_checkout;
 mod board_kafka;
+mod board_parts;
 mod board_pbft;
 mod board_primary_backup;
 mod board_quorum_store;
@@ -44,7 +45,7 @@ mod solver;
 mod systems;
 mod tables;
 pub mod text_claims;
-mod traces;
+pub mod traces;
 mod turns;
 mod walk;
 
@@ -63,7 +64,7 @@ fn folder() -> PathBuf {
 }
 
 /// Reads a file in `lessons/`. An earlier edition counts as a folder: `editions/1/quorums/en.md`.
-fn file(name: &str) -> String {
+pub fn file(name: &str) -> String {
     if let Some((edition, part)) = name.rsplit_once('/').filter(|_| name.starts_with("editions/")) {
         let json = fs::read_to_string(folder().join(format!("{edition}.json"))).expect(edition);
         let Some(language) = part.strip_suffix(".md") else { return json };
@@ -106,8 +107,12 @@ fn is_wanted(id: &str) -> bool {
     std::env::var("QUORUM_LESSON").ok().is_none_or(|named| named.split(',').any(|wanted| wanted == id))
 }
 
+fn source(folder: &str) -> String {
+    file(&format!("{folder}/lesson.json"))
+}
+
 fn lesson(id: &str) -> Lesson {
-    Lesson::parse(&file(&format!("{id}/lesson.json"))).unwrap_or_else(|fault| panic!("{id}: {fault}"))
+    Lesson::parse(&source(id)).unwrap_or_else(|fault| panic!("{id}: {fault}"))
 }
 
 /// The IDs of the offered lessons that aren't games.

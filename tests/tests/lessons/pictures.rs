@@ -6,22 +6,18 @@ use quorum_kernel::{
 };
 use quorum_protocols::{IDS, Visitor, visit};
 use quorum_scene::{
-    Command, LessonSource, PuzzleOutcome, Scenario, Scene, ViewBody,
+    Command, PuzzleOutcome, Scenario, Scene, ViewBody,
     i18n::{known, say},
 };
 use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
 use serde_json::Value;
 
-use super::{curriculum, file, find_step, lesson};
+use super::{curriculum, lesson, traces};
 
 /// Plays a puzzle's solution and its aftermath.
 pub fn win(id: &str, step: &str) -> (Engine, Scene) {
-    let (folder, index) = find_step(id, step);
-    let mut engine = quorum_tests::engine();
-    let source = LessonSource::new(lesson(&folder).id, file(&format!("{folder}/lesson.json")));
-    engine.ask(Command::OpenLesson(source)).expect("it opens");
-    engine.ask(Command::StartAt { index }).expect("the step opens");
+    let (mut engine, _) = traces::open(id, step);
     let mut scene = engine.ask(Command::Demonstrate).expect("it has a solution");
     for _ in 0..100 {
         if scene.lesson.iter().flat_map(|lesson| &lesson.puzzle).any(|it| !it.recap.is_empty()) {
@@ -196,11 +192,7 @@ fn shelves_mark_the_quorums_of_a_write_and_a_read() {
 
 #[test]
 fn a_primary_shows_its_writes_but_not_the_reads_in_its_log() {
-    let (folder, index) = find_step("split-brain", "a-real-crash");
-    let mut engine = quorum_tests::engine();
-    let source = LessonSource::new(lesson(&folder).id, file(&format!("{folder}/lesson.json")));
-    engine.ask(Command::OpenLesson(source)).expect("it opens");
-    let start = engine.ask(Command::StartAt { index }).expect("the step opens");
+    let (mut engine, start) = traces::open("split-brain", "a-real-crash");
     engine.ask(Command::Demonstrate).expect("it has moves");
     engine.ask(Command::Advance { to_us: start.clock.now_us + 2_000_000 }).expect("time passes");
     let scene = engine.ask(Command::View { id: Some("picture".to_owned()) }).expect("a run is open");

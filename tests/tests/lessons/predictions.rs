@@ -3,19 +3,18 @@
 use std::fmt::Write;
 
 use quorum_lesson::{Lesson, StepTask};
-use quorum_scene::{Command, LessonSource, TaskView};
+use quorum_scene::{Command, TaskView};
 use quorum_testing::files::check_golden;
 use quorum_tests::Ask;
 
-use super::{file, guided_folders, lesson};
+use super::{guided_folders, lesson};
 
 #[test]
 fn no_prediction_changes_its_answer() {
     let mut answers = String::new();
     for folder in guided_folders().iter().filter(|folder| !lesson(folder).runs_programs()) {
-        let (Lesson { id, steps, .. }, mut engine) = (lesson(folder), quorum_tests::engine());
-        let source = LessonSource::new(&id, file(&format!("{folder}/lesson.json")));
-        engine.ask(Command::OpenLesson(source)).expect("it opens");
+        let Lesson { id, steps, .. } = lesson(folder);
+        let (mut engine, _) = super::traces::open_folder(folder);
         for (index, step) in (0..).zip(&steps) {
             let StepTask::Predict { answers: choices, .. } = &step.ask else { continue };
             engine.ask(Command::StartAt { index }).expect("the step opens");

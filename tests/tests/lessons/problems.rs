@@ -6,8 +6,6 @@ use quorum_dispatch::{check, grade};
 use quorum_lesson::{HandIn, Lesson, Move, Step, StepGrade, StepTask, prose::Prose, student_copy};
 use quorum_play::{AnyProtocol, BoundLesson, BoundStep, Task, play};
 use quorum_protocols::visit;
-use quorum_scene::{Command, LessonSource, Reply};
-use quorum_tests::Ask;
 use serde_json::{Value, json};
 
 use super::{
@@ -224,16 +222,9 @@ fn varied() -> Value {
 
 #[test]
 fn a_copied_file_earns_nothing_even_if_the_problem_is_the_same() {
-    let (json, mut lab, mut work) = (one_step_lesson(varied()), quorum_tests::engine(), hand_in("one", "Ada"));
-    let seed = work.seed_in(&Lesson::parse(&json).expect("it's valid"));
-    lab.ask(Command::OpenLesson(LessonSource { seed: Some(seed), ..LessonSource::new("one", student_copy(&json)) }))
-        .expect("it opens");
-    for label in ["cut n1|n3", "cut n1|n4", "cut n2|n3", "cut n2|n4"] {
-        lab.ask(Command::Act { label: label.to_owned() }).expect(label);
-    }
-    lab.ask(Command::Advance { to_us: 2_000_000 }).expect("time passes");
-    let Ok(Reply::Attempt(Some(attempt))) = lab.handle(Command::Attempt) else { panic!("she tried") };
-    work.add("b", (&attempt).into());
+    let json = one_step_lesson(varied());
+    let work = super::grading::play(&varied(), &super::learner::HALVES);
+    let work = HandIn::parse(&work.to_string()).expect("a hand-in");
     let graded = |work: &HandIn| grade(&json, &json!(work).to_string()).expect("it can be read").steps.remove(0);
     assert!(matches!(graded(&work), StepGrade::Solved));
     for student in 0..300 {

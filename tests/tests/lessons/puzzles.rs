@@ -54,14 +54,12 @@ impl Learner {
     }
 
     fn of(lesson: &Value) -> Self {
-        let mut engine = quorum_tests::engine();
-        let scene = engine.ask(Command::OpenLesson(LessonSource::new("shop", lesson.to_string()))).expect("it opens");
+        let (engine, scene) = crate::start(Command::OpenLesson(LessonSource::new("shop", lesson.to_string())));
         Self { engine, lesson: scene.lesson.expect("it's a lesson") }
     }
 
     fn ask(&mut self, command: Command) -> &mut Self {
-        let scene = self.engine.ask(command).unwrap_or_else(|problem| panic!("{}", say(&problem.text)));
-        self.lesson = scene.lesson.expect("it's a lesson");
+        self.lesson = crate::ask(&mut self.engine, command).lesson.expect("it's a lesson");
         self
     }
 

@@ -14,11 +14,8 @@ fn sheet(engine: &mut Engine) -> RuleSheet {
 
 /// The rules that the last of these actions has fired.
 fn fired(scenario: Scenario, actions: &[&str]) -> Vec<RuleView> {
-    let mut engine = quorum_tests::engine();
-    engine.ask(Command::Open(Box::new(scenario))).expect("a good setup");
-    for label in actions {
-        engine.ask(Command::Act { label: (*label).to_owned() }).expect(label);
-    }
+    let (mut engine, _) = crate::cluster(scenario);
+    crate::act_all(&mut engine, actions);
     sheet(&mut engine).rules.into_iter().filter(|rule| rule.fired.is_some()).collect()
 }
 

@@ -6,6 +6,10 @@ use serde_json::{Value, json};
 
 use super::{check_error, one_step_lesson, two_leaders, with};
 
+fn parse_error(text: &str) -> String {
+    Lesson::parse(text).map_err(|fault| say(&fault.text())).expect_err("it is invalid")
+}
+
 fn watch() -> Value {
     json!({"watch": {"id": "w", "until": {"leader": {}}}})
 }
@@ -14,7 +18,7 @@ fn watch() -> Value {
 fn a_newer_format_is_reported_even_if_it_has_unknown_fields() {
     let text = r#"{"format": 2, "id": "one", "acts": [{"sing": {}}]}"#;
     assert_eq!(
-        Lesson::parse(text).map_err(|fault| say(&fault.text())).expect_err("it is invalid"),
+        parse_error(text),
         "format: the file uses format 2, but this version of Quorum Lab only reads format 1. Use a newer version, or write \
          \"format\": 1 and follow lessons/README.md"
     );
@@ -102,19 +106,15 @@ fn sizes_and_nesting_are_limited() {
     for _ in 0..20 {
         deep = json!({"not": deep});
     }
-    assert!(
-        check_error(with(watch(), "until", deep))
-            .starts_with("steps[0].watch.until: the condition is nested more than 16 levels deep")
-    );
-    let wide = json!({"any": vec![json!({"leader": {}}); 300]});
-    assert!(check_error(with(watch(), "until", wide)).starts_with("steps[0].watch.until: the condition has "));
-    let many = vec![json!({"act": "crash n1"}); 201];
-    assert!(check_error(with(watch(), "start", json!(many))).starts_with("steps[0].watch.start: there are 201 moves"));
-    let long = json!([{"run-for-ms": 60_001}]);
-    assert!(
-        check_error(with(watch(), "start", long))
-            .starts_with("steps[0].watch.start[0].run-for-ms: “run-for-ms” is 60001")
-    );
+    for (field, value, expected) in [
+        ("until", deep, "until: the condition is nested more than 16 levels deep"),
+        ("until", json!({"any": vec![json!({"leader": {}}); 300]}), "until: the condition has "),
+        ("start", json!(vec![json!({"act": "crash n1"}); 201]), "start: there are 201 moves"),
+        ("start", json!([{"run-for-ms": 60_001}]), "start[0].run-for-ms: “run-for-ms” is 60001"),
+    ] {
+        let found = check_error(with(watch(), field, value));
+        assert!(found.starts_with(&format!("steps[0].watch.{expected}")), "{found}");
+    }
     let notes: Vec<_> = (0..21).map(|n| json!({"id": format!("n{n}"), "on": "crash n1"})).collect();
     assert_eq!(
         check_error(with(watch(), "notes", json!(notes))),
@@ -123,12 +123,7 @@ fn sizes_and_nesting_are_limited() {
     // Deeper than the JSON nesting limit.
     let nested = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));
     let text = one_step_lesson(watch()).replace("{\"leader\":{}}", &nested);
-    assert!(
-        Lesson::parse(&text)
-            .map_err(|fault| say(&fault.text()))
-            .expect_err("it is invalid")
-            .contains("nested more than 128 levels deep")
-    );
+    assert!(parse_error(&text).contains("nested more than 128 levels deep"));
 }
 
 #[test]

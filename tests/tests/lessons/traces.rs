@@ -5,18 +5,18 @@ use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
 
 use super::{file, find_step, lesson, pictures::win};
+use crate::act_on as act;
+
+/// Opens the lesson or the edition in this folder.
+pub fn open_folder(folder: &str) -> (Engine, Scene) {
+    crate::start(Command::OpenLesson(LessonSource::new(lesson(folder).id, file(&format!("{folder}/lesson.json")))))
+}
 
 pub fn open(id: &str, step: &str) -> (Engine, Scene) {
     let (folder, index) = find_step(id, step);
-    let mut engine = quorum_tests::engine();
-    let source = LessonSource::new(lesson(&folder).id, file(&format!("{folder}/lesson.json")));
-    engine.ask(Command::OpenLesson(source)).expect("it opens");
+    let (mut engine, _) = open_folder(&folder);
     let scene = engine.ask(Command::StartAt { index }).expect("the step opens");
     (engine, scene)
-}
-
-fn act(engine: &mut Engine, label: &str) -> Scene {
-    engine.ask(Command::Act { label: label.to_owned() }).expect(label)
 }
 
 fn puzzle(scene: Scene) -> PuzzleView {

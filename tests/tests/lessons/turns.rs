@@ -31,9 +31,8 @@ struct Learner {
 
 impl Learner {
     fn open(id: &str, json: String) -> Self {
-        let mut engine = quorum_tests::engine();
-        let scene = engine.ask(Command::OpenLesson(LessonSource::new(id, json)));
-        Self { scene: scene.unwrap_or_else(|problem| panic!("{}", say(&problem.text))), engine }
+        let (engine, scene) = crate::start(Command::OpenLesson(LessonSource::new(id, json)));
+        Self { engine, scene }
     }
 
     fn ask(&mut self, command: Command) {

@@ -17,14 +17,9 @@ const LESSON: &str = r#"{
       "answers": [ { "id": "yes", "when": { "leader": {} } }, { "id": "no", "when": { "no-leader": {} } } ] } }
   ] }"#;
 
-fn source(id: &str, json: &str) -> LessonSource {
-    LessonSource::new(id, json)
-}
-
 /// Opens the lesson at a step and advances to `to_us`.
 fn at_step(step: u32, to_us: u64) -> (Engine, Scene) {
-    let mut lab = quorum_tests::engine();
-    lab.ask(Command::OpenLesson(source("tiny", LESSON))).expect("a good lesson");
+    let (mut lab, _) = crate::start(Command::OpenLesson(LessonSource::new("tiny", LESSON)));
     lab.ask(Command::Advance { to_us: 800_000 }).expect("time passes");
     lab.ask(Command::Step { index: step }).expect("a step");
     let scene = lab.ask(Command::Advance { to_us }).expect("time passes");
@@ -32,10 +27,7 @@ fn at_step(step: u32, to_us: u64) -> (Engine, Scene) {
 }
 
 fn reopen_in(json: &str, lesson: LessonSource) -> (Engine, Scene) {
-    let mut lab = quorum_tests::engine();
-    let open = Command::OpenRecording { json: json.to_owned(), lesson: Some(lesson) };
-    let scene = lab.ask(open).expect("a good recording");
-    (lab, scene)
+    crate::start(Command::OpenRecording { json: json.to_owned(), lesson: Some(lesson) })
 }
 
 #[test]
@@ -45,7 +37,7 @@ fn a_run_saved_in_a_continuing_step_reopens_there_and_restarts_where_the_step_be
     let here = lab.ask(act("pause n1")).expect("it is up");
     let json = save(&mut lab);
     assert_eq!(recorded_lesson(&json).as_deref(), Some("tiny"));
-    let (mut again, scene) = reopen_in(&json, source("tiny", LESSON));
+    let (mut again, scene) = reopen_in(&json, LessonSource::new("tiny", LESSON));
     assert_eq!((scene.departure, &scene.digest, scene.clock.now_us), (None, &here.digest, 900_000));
     let lesson = scene.lesson.expect("the lesson is open");
     assert_eq!(lesson.step, 1);
@@ -64,7 +56,7 @@ fn a_run_saved_in_a_step_with_its_own_start_can_be_restarted_and_graded() {
     lab.ask(Command::Go).expect("it can run");
     let to_us = start.clock.now_us + 100_000;
     let here = lab.ask(Command::Advance { to_us }).expect("time passes");
-    let (mut again, scene) = reopen_in(&save(&mut lab), source("tiny", LESSON));
+    let (mut again, scene) = reopen_in(&save(&mut lab), LessonSource::new("tiny", LESSON));
     assert_eq!((&scene.digest, scene.clock.now_us), (&here.digest, to_us));
     let back = again.ask(Command::Retry).expect("it starts again");
     assert_eq!((&back.digest, back.clock.now_us), (&start.digest, start.clock.now_us));
@@ -94,7 +86,7 @@ fn a_run_that_diverges_before_its_step_still_opens_at_that_step() {
     let json = save(&mut lab);
     let mut recording: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     recording["acts"] = serde_json::json!([{ "event": 2, "at-us": 900, "act": "restart n1" }]);
-    let (mut again, scene) = reopen_in(&recording.to_string(), source("tiny", LESSON));
+    let (mut again, scene) = reopen_in(&recording.to_string(), LessonSource::new("tiny", LESSON));
     assert!(scene.departure.is_some());
     assert_eq!(scene.lesson.expect("open").step, 1);
     again.ask(act("crash n3")).expect("it is up");
@@ -108,7 +100,7 @@ fn a_run_keeps_its_changed_seed_but_the_next_step_uses_the_lessons_seed() {
     lab.ask(Command::Reset { seed: "999".into() }).expect("a seed");
     let here = lab.ask(Command::Advance { to_us: 500_000 }).expect("time passes");
     let json = save(&mut lab);
-    let (mut again, scene) = reopen_in(&json, source("tiny", LESSON));
+    let (mut again, scene) = reopen_in(&json, LessonSource::new("tiny", LESSON));
     assert_eq!((scene.seed.as_str(), scene.digest), ("999", here.digest));
     assert_eq!(save(&mut again), json);
     assert_eq!(again.ask(Command::Step { index: 2 }).expect("a step").seed, "4");
@@ -119,12 +111,12 @@ fn a_missing_step_or_a_different_lesson_is_reported() {
     let (mut lab, here) = at_step(1, 900_000);
     let json = save(&mut lab);
     let renamed = LESSON.replace(r#""id": "crash""#, r#""id": "other""#);
-    let (_, scene) = reopen_in(&json, source("tiny", &renamed));
+    let (_, scene) = reopen_in(&json, LessonSource::new("tiny", &renamed));
     assert_eq!((scene.lesson.expect("open").step, &scene.digest), (0, &here.digest));
     assert!(say(&scene.departure.expect("the missing step is reported")).contains("“crash”, which is no longer part"));
     let (_, alone) = reopen(&json);
     assert_eq!((alone.lesson, alone.digest), (None, here.digest));
-    let other = source("other", &LESSON.replace("\"tiny\"", "\"other\""));
+    let other = LessonSource::new("other", LESSON.replace("\"tiny\"", "\"other\""));
     let open = Command::OpenRecording { json, lesson: Some(other) };
     let message = say(&quorum_tests::engine().ask(open).expect_err("another lesson").text);
     assert!(message.contains("was made in the lesson “tiny”, not in “other”"), "{message}");
@@ -140,7 +132,7 @@ fn a_reopened_prediction_can_be_restarted_or_answered() {
         panic!("a verdict")
     };
     let json = save(&mut lab);
-    let (mut again, scene) = reopen_in(&json, source("tiny", LESSON));
+    let (mut again, scene) = reopen_in(&json, LessonSource::new("tiny", LESSON));
     assert_eq!(scene.digest, ended.digest);
     let lesson = scene.lesson.expect("open");
     assert!(lesson.tried, "the step can be restarted");

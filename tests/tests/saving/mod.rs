@@ -13,26 +13,17 @@ use quorum_tests::Ask;
 
 use crate::act;
 
-fn open(seed: u64) -> (Engine, Scene) {
-    let mut lab = quorum_tests::engine();
-    let scenario = Scenario { clients: 1, ..Scenario::of::<Raft>(seed) };
-    let scene = lab.ask(Command::Open(Box::new(scenario))).expect("a good scenario");
-    (lab, scene)
+pub fn open(seed: u64) -> (Engine, Scene) {
+    crate::cluster(Scenario { clients: 1, ..Scenario::of::<Raft>(seed) })
 }
 
 fn save(lab: &mut Engine) -> String {
-    match lab.handle(Command::Save).expect("something is open") {
-        Reply::Recording(json) => json,
-        Reply::Scene(_) | Reply::Log(_) | Reply::Attempt(_) | Reply::SearchJob(_) => {
-            panic!("expected a recording")
-        }
-    }
+    let Ok(Reply::Recording(json)) = lab.handle(Command::Save) else { panic!("expected a recording") };
+    json
 }
 
 fn reopen(json: &str) -> (Engine, Scene) {
-    let mut lab = quorum_tests::engine();
-    let scene = lab.ask(Command::OpenRecording { json: json.to_owned(), lesson: None }).expect("a good recording");
-    (lab, scene)
+    crate::start(Command::OpenRecording { json: json.to_owned(), lesson: None })
 }
 
 #[test]

@@ -6,17 +6,13 @@ use serde_json::{Value, json};
 
 use super::{act, open, reopen, save};
 
-fn value(json: &str) -> Value {
-    serde_json::from_str(json).expect("JSON")
-}
-
 /// A three-second run with a crash, as JSON.
 fn recorded() -> Value {
     let (mut lab, _) = open(42);
     lab.ask(Command::Advance { to_us: 700_000 }).expect("time passes");
     lab.ask(act("crash n1")).expect("it is up");
     lab.ask(Command::Advance { to_us: 3_000_000 }).expect("time passes");
-    value(&save(&mut lab))
+    save(&mut lab).parse().expect("JSON")
 }
 
 #[test]
@@ -79,7 +75,7 @@ fn an_untimed_run_can_be_opened_continued_and_saved_again() {
     let (mut lab, scene) = reopen(&recording.to_string());
     assert_eq!((scene.departure, scene.clock.event, scene.clock.now_us), (None, 3, 9_000_000));
     let again = save(&mut lab);
-    assert_eq!(value(&again)["automatic"], json!(false));
+    assert_eq!(again.parse::<Value>().expect("JSON")["automatic"], json!(false));
     assert_eq!(reopen(&again).1.digest, scene.digest);
     lab.ask(Command::Forward).expect("an overdue event happens");
     lab.ask(Command::Advance { to_us: 9_700_000 }).expect("time passes");

@@ -3,7 +3,8 @@
 use quorum_scene::i18n::say;
 use quorum_sim::{Causes, Reason::*};
 
-use super::{cause, direct, find, forgotten_vote, label, perform, raft, run};
+use super::{cause, direct, find, forgotten_vote, label, raft, run};
+use crate::{perform, perform_all, run_to};
 
 #[test]
 fn the_second_leader_depends_on_the_vote_the_crash_and_the_restart() {
@@ -54,8 +55,7 @@ fn causes_are_explained_newest_first() {
 
 #[test]
 fn a_vote_depends_on_the_election_timer() {
-    let mut history = raft(3, 0, None, 42);
-    run(&mut history, 400_000);
+    let history = run_to(400_000, raft(3, 0, None, 42));
     let fired = (1..=history.len())
         .find(|event| label(&history, *event).starts_with("fire"))
         .expect("a server starts an election");
@@ -75,34 +75,31 @@ fn a_vote_depends_on_the_election_timer() {
 #[test]
 fn a_lost_message_depends_on_the_cut_or_crash_that_lost_it() {
     let mut history = raft(3, 0, None, 3);
-    perform(&mut history, "cut n1>n2");
-    perform(&mut history, "fire n1 election");
-    perform(&mut history, "crash n3");
+    perform_all(&mut history, &["cut n1>n2", "fire n1 election", "crash n3"]);
     run(&mut history, 100_000);
     assert_eq!(direct(&history, find(&history, "lost n1>n2 RequestVote#1")), [cause(1, Cut), cause(2, Sent)]);
     assert_eq!(direct(&history, find(&history, "lost n1>n3 RequestVote#1")), [cause(2, Sent), cause(3, Crashed)]);
-    perform(&mut history, "heal n1>n2");
-    let healed = history.index();
+    let healed = perform(&mut history, "heal n1>n2");
     assert_eq!(direct(&history, healed), [cause(1, Cut)]);
-    perform(&mut history, "fire n1 election");
-    perform(&mut history, "deliver n1>n2 RequestVote#2");
+    perform_all(&mut history, &["fire n1 election", "deliver n1>n2 RequestVote#2"]);
     assert_eq!(direct(&history, history.index()), [cause(healed, Healed), cause(healed + 1, Sent)]);
 }
 
 #[test]
 fn copies_delays_pauses_and_clocks_are_causes_too() {
     let mut history = raft(3, 0, None, 3);
-    for label in [
-        "fire n1 election",
-        "duplicate n1>n2 RequestVote#1",
-        "delay n1>n2 RequestVote#1.1 5ms",
-        "pause n2",
-        "resume n2",
-        "deliver n1>n2 RequestVote#1.1",
-        "clock n3 +900ms",
-    ] {
-        perform(&mut history, label);
-    }
+    perform_all(
+        &mut history,
+        &[
+            "fire n1 election",
+            "duplicate n1>n2 RequestVote#1",
+            "delay n1>n2 RequestVote#1.1 5ms",
+            "pause n2",
+            "resume n2",
+            "deliver n1>n2 RequestVote#1.1",
+            "clock n3 +900ms",
+        ],
+    );
     run(&mut history, 1_000);
     assert_eq!(direct(&history, 2), [cause(1, Sent)]);
     assert_eq!(direct(&history, 3), [cause(2, Copied)]);
@@ -118,20 +115,17 @@ fn a_random_loss_depends_only_on_the_send() {
     let mut scenario = quorum_sim::Scenario::clone(history.run().scenario());
     scenario.network.default.loss_ppm = 1_000_000;
     history = quorum_sim::History::new(scenario).expect("a good scenario");
-    perform(&mut history, "fire n1 election");
-    perform(&mut history, "crash n2");
+    perform_all(&mut history, &["fire n1 election", "crash n2"]);
     run(&mut history, 100_000);
     assert_eq!(direct(&history, find(&history, "lost n1>n2 RequestVote#1")), [cause(1, Sent)]);
 }
 
 #[test]
 fn a_timer_depends_on_the_last_event_that_set_it() {
-    let mut history = raft(3, 0, None, 42);
-    run(&mut history, 1_000_000);
+    let mut history = run_to(1_000_000, raft(3, 0, None, 42));
     let ghost = history.run().monitor().ghost("election-safety").expect("Raft has it");
     let (_, leader) = ghost.latest_leader().expect("a healthy cluster elects a leader");
-    perform(&mut history, &format!("crash {leader}"));
-    let crash = history.index();
+    let crash = perform(&mut history, &format!("crash {leader}"));
     run(&mut history, 1_800_000);
     let fired = (crash..=history.len())
         .find(|event| label(&history, *event).starts_with("fire"))
@@ -146,8 +140,7 @@ fn a_timer_depends_on_the_last_event_that_set_it() {
 /// A heartbeat with no new information only resets the timer.
 #[test]
 fn an_event_that_changed_nothing_is_not_a_cause_of_later_events() {
-    let mut history = raft(3, 0, None, 7);
-    run(&mut history, 2_000_000);
+    let history = run_to(2_000_000, raft(3, 0, None, 7));
     let answered: Vec<u32> =
         (1..=history.len()).filter(|event| label(&history, *event).contains("AppendEntries#9")).collect();
     let beat = *answered.first().expect("a steady leader sends many");
@@ -180,8 +173,7 @@ fn cached_causes_match_fresh_ones_as_the_run_continues() {
 
 #[test]
 fn a_property_that_holds_has_no_violation_event() {
-    let mut history = raft(3, 0, None, 5);
-    run(&mut history, 3_000_000);
+    let history = run_to(3_000_000, raft(3, 0, None, 5));
     assert_eq!(history.broke_at("election-safety", history.len()), None);
     assert_eq!(history.broke_at("no-such-property", history.len()), None);
     assert_eq!(history.broke_at("live-leader", 5), Some(0), "there is no leader at the start");

@@ -2,7 +2,8 @@
 
 use quorum_sim::{Counterfactual, Recording};
 
-use super::{find, forgotten_vote, label, perform, raft, run};
+use super::{find, forgotten_vote, label, raft, run};
+use crate::{perform, run_to};
 
 fn skipped_events(without: &Counterfactual) -> Vec<u32> {
     without.passed_over.iter().map(|(event, _)| *event).collect()
@@ -32,13 +33,11 @@ fn without_the_crash_there_is_no_second_leader() {
 
 #[test]
 fn without_its_crash_the_leader_continues_and_causes_the_first_difference() {
-    let mut history = raft(3, 1, None, 42);
-    run(&mut history, 600_000);
+    let mut history = run_to(600_000, raft(3, 1, None, 42));
     let leader = (1..=3)
         .find(|n| (1..=history.len()).any(|event| label(&history, event).starts_with(&format!("fire n{n} heartbeat"))));
     let leader = format!("n{}", leader.expect("there is a leader"));
-    perform(&mut history, &format!("crash {leader}"));
-    let crash = history.index();
+    let crash = perform(&mut history, &format!("crash {leader}"));
     run(&mut history, 1_500_000);
     perform(&mut history, &format!("restart {leader}"));
     run(&mut history, 2_000_000);
@@ -56,11 +55,9 @@ fn without_its_crash_the_leader_continues_and_causes_the_first_difference() {
 
 #[test]
 fn a_fault_that_affected_nothing_did_not_matter() {
-    let mut history = raft(3, 0, None, 42);
-    run(&mut history, 600_000);
+    let mut history = run_to(600_000, raft(3, 0, None, 42));
     // No message is due within these ten microseconds.
-    perform(&mut history, "cut n1|n2");
-    let cut = history.index();
+    let cut = perform(&mut history, "cut n1|n2");
     let to = history.at() + 10;
     run(&mut history, to);
     assert_eq!(history.index(), cut);
@@ -73,13 +70,11 @@ fn a_fault_that_affected_nothing_did_not_matter() {
 
 #[test]
 fn a_dropped_request_is_answered_in_the_run_without_the_drop() {
-    let mut history = raft(3, 1, None, 42);
-    run(&mut history, 700_000);
+    let mut history = run_to(700_000, raft(3, 1, None, 42));
     perform(&mut history, "invoke c1 put x 1");
     let flight = history.run().flights().map(|flight| flight.name).find(|name| name.from.is_client());
     let name = flight.expect("the request is in transit").label::<quorum_protocols::raft::Raft>();
-    perform(&mut history, &format!("drop {name}"));
-    let drop = history.index();
+    let drop = perform(&mut history, &format!("drop {name}"));
     let to = history.at() + 90_000;
     run(&mut history, to);
     let without = history.without(drop).expect("a manual action");
@@ -90,10 +85,8 @@ fn a_dropped_request_is_answered_in_the_run_without_the_drop() {
 
 #[test]
 fn an_action_after_the_cursor_is_compared_to_the_end_of_the_run() {
-    let mut history = raft(3, 0, None, 42);
-    run(&mut history, 600_000);
-    perform(&mut history, "pause n1");
-    let pause = history.index();
+    let mut history = run_to(600_000, raft(3, 0, None, 42));
+    let pause = perform(&mut history, "pause n1");
     run(&mut history, 900_000);
     let last = history.event(0, history.len()).expect("the run continued").at;
     history.seek(pause - 3);
@@ -103,10 +96,8 @@ fn an_action_after_the_cursor_is_compared_to_the_end_of_the_run() {
 
 #[test]
 fn leaving_out_the_last_action_creates_an_empty_branch() {
-    let mut history = raft(3, 0, None, 42);
-    run(&mut history, 600_000);
-    perform(&mut history, "crash n1");
-    let crash = history.index();
+    let mut history = run_to(600_000, raft(3, 0, None, 42));
+    let crash = perform(&mut history, "crash n1");
     let without = history.without(crash).expect("a manual action");
     let branch = &history.branches()[without.branch];
     assert_eq!((branch.parent, branch.len()), (Some((0, crash - 1)), crash - 1));
@@ -122,10 +113,8 @@ fn leaving_out_the_last_action_creates_an_empty_branch() {
 /// The run exceeds the event limit. Events past the limit aren't compared in either run.
 #[test]
 fn a_very_long_run_is_only_compared_up_to_the_limit() {
-    let mut history = raft(7, 0, None, 42);
-    run(&mut history, 600_000);
-    perform(&mut history, "clock n1 +1ms");
-    let step = history.index();
+    let mut history = run_to(600_000, raft(7, 0, None, 42));
+    let step = perform(&mut history, "clock n1 +1ms");
     while history.len() < step + 101_000 {
         let to = history.at() + 10_000_000;
         run(&mut history, to);
@@ -139,15 +128,18 @@ fn a_very_long_run_is_only_compared_up_to_the_limit() {
     assert!(without.with.messages.abs_diff(without.without.messages) < 200, "{:?}", (without.with, without.without));
 }
 
-/// A run found by a search has no timing. Its actions are repeated in order, with no other events in between.
-#[test]
-fn an_untimed_run_repeats_the_same_actions_in_the_same_order() {
-    let mut recording = Recording::of(&forgotten_vote());
-    recording.automatic = false;
-    recording.marks.clear();
+fn untimed() -> Recording {
+    let mut recording = Recording { automatic: false, marks: Vec::new(), ..Recording::of(&forgotten_vote()) };
     for (place, act) in recording.actions.iter_mut().enumerate() {
         act.at_us = 400_000 + place as u64 * 1_000;
     }
+    recording
+}
+
+/// A run found by a search has no timing. Its actions are repeated in order, with no other events in between.
+#[test]
+fn an_untimed_run_repeats_the_same_actions_in_the_same_order() {
+    let recording = untimed();
     let replay = recording.replay::<quorum_protocols::raft::Raft>().expect("a good recording");
     let mut history = replay.history;
     assert_eq!((replay.departure, history.is_in_time_order(), history.len()), (None, false, 8));
@@ -161,13 +153,8 @@ fn an_untimed_run_repeats_the_same_actions_in_the_same_order() {
 /// For a crash during a step, only the crash is left out.
 #[test]
 fn an_interrupted_step_still_happens_without_the_crash() {
-    let mut recording = Recording::of(&forgotten_vote());
-    recording.automatic = false;
-    recording.marks.clear();
+    let mut recording = untimed();
     recording.actions[4].action = "crash after 1 of fire n3 election".to_owned();
-    for (place, act) in recording.actions.iter_mut().enumerate() {
-        act.at_us = 400_000 + place as u64 * 1_000;
-    }
     let mut history = recording.replay::<quorum_protocols::raft::Raft>().expect("a good recording").history;
     assert_eq!(label(&history, 5), "crash after 1 of fire n3 election");
     history.seek(history.len());

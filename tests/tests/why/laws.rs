@@ -8,6 +8,7 @@ use quorum_sim::{Causes, History, LabeledAction, Origin};
 use quorum_tests::act;
 
 use super::{label, raft, run};
+use crate::run_to;
 
 /// Manual actions: the kind of action, two node numbers, and how long to wait first.
 type Steps = Vec<(u8, u8, u8, u64)>;
@@ -18,8 +19,7 @@ fn steps() -> impl Strategy<Value = Steps> {
 
 /// A run with these manual actions. Impossible actions are skipped.
 fn faulty_run(seed: u64, steps: &Steps) -> History<Raft> {
-    let mut history = raft(3, 1, None, seed);
-    run(&mut history, 350_000);
+    let mut history = run_to(350_000, raft(3, 1, None, seed));
     for (what, a, b, span) in steps {
         let to = history.at() + span;
         run(&mut history, to);

@@ -3,7 +3,7 @@
 use quorum_lesson::{BoardRun, PreparedRun};
 use quorum_sim::link::{linked, unpack};
 
-use crate::{ours, outside::Folder};
+use crate::{Folder, ours};
 
 #[test]
 fn each_prepared_run_replays_from_a_file_and_from_its_link() {

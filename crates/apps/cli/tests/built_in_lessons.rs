@@ -1,27 +1,25 @@
 //! Commands find the site's lessons by their IDs, in any folder.
 
-use std::{fs, path::Path};
+use std::fs;
 
-fn quorum(folder: impl AsRef<Path>, args: &str, code: i32) -> String {
-    crate::quorum(folder, args.split(' '), code)
-}
+use crate::Folder;
 
 #[test]
 fn a_built_in_lesson_is_the_same_as_its_folder() {
-    let empty = tempfile::tempdir().expect("a folder");
+    let empty = Folder::empty();
     for command in ["lesson pack lab-raft --for-students", "lesson pack quorums", "lesson check what-can-go-wrong"] {
-        assert_eq!(quorum(&empty, command, 0), quorum("lessons", command, 0), "{command}");
+        assert_eq!(empty.run(command, 0), crate::quorum("lessons", command.split(' '), 0), "{command}");
     }
-    assert!(quorum(&empty, "run raft-election --until 700ms", 0).contains("leads term 1"));
+    assert!(empty.run("run raft-election --until 700ms", 0).contains("leads term 1"));
 }
 
 #[test]
 fn a_lab_is_found_by_its_id_and_wrong_names_list_the_right_ones() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = Folder::empty();
     // A student's own folder can have the lab's name.
-    fs::create_dir(folder.path().join("lab-raft")).expect("created");
-    fs::write(folder.path().join("my.js"), "export default class {}").expect("written");
-    let test = |args: &str, code| quorum(&folder, &format!("node test my.js --lesson {args}"), code);
+    fs::create_dir(folder.path("lab-raft")).expect("created");
+    folder.write("my.js", "export default class {}");
+    let test = |args: &str, code| folder.run(&format!("node test my.js --lesson {args}"), code);
     assert!(test("lab-raft --step log", 1).contains("stale-server"));
     assert!(test("lab-raft --step logs", 2).contains("Choose from election, log"));
     assert!(test("lab-rafts", 2).contains("lab-paxos, lab-raft, "));
@@ -31,23 +29,23 @@ fn a_lab_is_found_by_its_id_and_wrong_names_list_the_right_ones() {
 #[test]
 fn a_lesson_on_the_disk_comes_first() {
     for path in ["lab-raft", "lessons/lab-raft"] {
-        let folder = tempfile::tempdir().expect("a folder");
-        quorum(&folder, &format!("lesson new {path}"), 0);
-        assert!(quorum(&folder, "lesson pack lab-raft", 0).contains("two-leaders"), "{path}");
+        let folder = Folder::empty();
+        folder.run(&format!("lesson new {path}"), 0);
+        assert!(folder.run("lesson pack lab-raft", 0).contains("two-leaders"), "{path}");
     }
 }
 
 #[test]
 fn the_grader_has_every_edition_and_ignores_a_students_copy() {
-    let folder = tempfile::tempdir().expect("a folder");
-    quorum(&folder, "lesson new what-can-go-wrong", 0);
+    let folder = Folder::empty();
+    folder.run("lesson new what-can-go-wrong", 0);
     for edition in [1, 2] {
         let json = format!(
             r#"{{"hand-in": 1, "lesson": "what-can-go-wrong", "edition": {edition}, "name": "A", "steps": {{}}}}"#
         );
-        fs::write(folder.path().join(format!("{edition}.json")), json).expect("written");
+        folder.write(&format!("{edition}.json"), json);
     }
-    let printed = quorum(&folder, "lesson grade .", 0);
+    let printed = folder.run("lesson grade .", 0);
     for expected in ["the built-in lesson", "1.json: A, 0 of", "2.json: A, 0 of"] {
         assert!(printed.contains(expected), "{printed}");
     }
@@ -55,10 +53,10 @@ fn the_grader_has_every_edition_and_ignores_a_students_copy() {
 
 #[test]
 fn the_program_has_no_solution() {
-    let empty = tempfile::tempdir().expect("a folder");
+    let empty = Folder::empty();
     for id in ["raft-election", "problems-replicated-log", "problems-time"] {
-        let copy = quorum("lessons", &format!("lesson pack {id} --for-students"), 0);
-        assert!(quorum(&empty, &format!("lesson pack {id}"), 0) == copy, "{id}");
+        let copy = crate::quorum("lessons", ["lesson", "pack", id, "--for-students"], 0);
+        assert!(empty.run(&format!("lesson pack {id}"), 0) == copy, "{id}");
     }
     let program = String::from_utf8_lossy(&fs::read(crate::QUORUM).expect("it's built")).into_owned();
     for file in ["lab-raft/solution.js", "lab-paxos/solution.js", "repair-lock/tickets.js"] {

@@ -1,6 +1,6 @@
 //! Grades the classes in `tests/class`, with and without a roster.
 
-use std::{fs, path::Path};
+use crate::{Folder, assert_says};
 
 const INPUTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/class");
 
@@ -12,19 +12,10 @@ fn quorum(args: &[&str], code: i32) -> String {
 /// Returns what the grader prints, and a file that it writes, without quotes.
 #[track_caller]
 fn grade(args: &[&str], file: &str) -> (String, String) {
-    let out = tempfile::tempdir().expect("a folder");
+    let out = Folder::empty();
     let printed =
-        quorum(&[&["lesson", "grade", "--lesson", "order-twice", "--out", text(out.path())], args].concat(), 0);
-    (printed, fs::read_to_string(out.path().join(file)).expect(file).replace(['"', '\r'], ""))
-}
-
-fn text(path: &Path) -> &str {
-    path.to_str().expect("a path")
-}
-
-#[track_caller]
-fn assert_says(printed: &str, parts: &[&str]) {
-    parts.iter().for_each(|part| assert!(printed.contains(part), "{part}: {printed}"));
+        quorum(&[&["lesson", "grade", "--lesson", "order-twice", "--out", &out.arg("grades")], args].concat(), 0);
+    (printed, out.read(&format!("grades/{file}")).replace(['"', '\r'], ""))
 }
 
 fn rows(import: &str) -> Vec<&str> {
@@ -74,14 +65,15 @@ fn with_a_roster_the_uploader_counts_instead_of_the_typed_id() {
 #[test]
 fn gradescope_accepts_a_name_in_another_script_with_the_uploaders_id() {
     assert_says(&grade(&["chinese-name/submission", "--gradescope"], "results.json").1, &["output: 学生丙"]);
-    let folder = tempfile::tempdir().expect("a folder");
-    let submission = folder.path().join("submission");
-    fs::create_dir(&submission).expect("a folder");
-    fs::copy(format!("{INPUTS}/chinese-name/submission/c.json"), submission.join("c.json")).expect("copied");
+    let folder = Folder::empty();
+    folder.write("submission/c.json", crate::ours("tests/class/chinese-name/submission/c.json"));
     for (name, email) in [("Xuesheng Ding", "d@example.edu"), ("学生丁", "c@example.edu")] {
         let metadata = serde_json::json!({ "users": [{ "name": name, "email": email, "sid": null }] });
-        fs::write(folder.path().join("submission_metadata.json"), metadata.to_string()).expect("written");
-        assert_says(&grade(&[text(&submission), "--gradescope"], "results.json").1, &["but it was uploaded by"]);
+        folder.write("submission_metadata.json", metadata.to_string());
+        assert_says(
+            &grade(&[&folder.arg("submission"), "--gradescope"], "results.json").1,
+            &["but it was uploaded by"],
+        );
     }
 }
 

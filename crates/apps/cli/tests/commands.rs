@@ -2,6 +2,8 @@
 
 use serde_json::Value;
 
+use crate::{Folder, assert_says, ours};
+
 fn json(args: &[&str]) -> Value {
     output_of(args, 0).parse().expect("JSON")
 }
@@ -72,15 +74,14 @@ fn a_lesson_and_a_file_are_scenarios_too() {
     for lesson in ["raft-election", concat!(env!("CARGO_MANIFEST_DIR"), "/../../../lessons/raft-election")] {
         assert!(output_of(&["run", lesson, "--until", "700ms"], 0).contains("leads term 1"));
     }
-    let folder = tempfile::tempdir().expect("a folder");
-    let file = folder.path().join("scenario.json");
+    let folder = Folder::empty();
     let text = r#"{ "protocol": "raft", "servers": 3, "seed": "9", "script": [{ "at-us": 100, "act": "crash n2" }] }"#;
-    std::fs::write(&file, text).expect("written");
-    assert!(output_of(&["run", file.to_str().expect("a path"), "--until", "1s"], 0).contains("crash n2"));
-    std::fs::write(&file, text.replace("crash n2", "explode n2")).expect("written");
-    assert!(output_of(&["run", file.to_str().expect("a path")], 2).contains("“explode n2” isn’t a valid action"));
-    std::fs::write(&file, text.replace("servers", "server")).expect("written");
-    assert!(output_of(&["run", file.to_str().expect("a path")], 2).contains("unknown field `server`"));
+    folder.write("scenario.json", text);
+    assert!(folder.run("run scenario.json --until 1s", 0).contains("crash n2"));
+    folder.write("scenario.json", text.replace("crash n2", "explode n2"));
+    assert!(folder.run("run scenario.json", 2).contains("“explode n2” isn’t a valid action"));
+    folder.write("scenario.json", text.replace("servers", "server"));
+    assert!(folder.run("run scenario.json", 2).contains("unknown field `server`"));
 }
 
 #[test]
@@ -96,44 +97,35 @@ fn misuse_exits_with_2_and_says_how_to_fix_it() {
 }
 
 #[test]
-fn a_clean_sweep_counts_its_lasting_faults_and_its_excuses() {
+fn a_clean_sweep_counts_its_seeds_its_lasting_faults_and_its_excuses() {
+    assert!(output_of(&["sweep", "rpc", "--seeds", "50"], 0).contains("50 seeds: every run stayed safe"));
     let report = output_of(&["sweep", "kafka", "--seeds", "400"], 0);
     assert!(report.contains("also made progress while one fault lasted"), "{report}");
     assert!(report.contains("isr-complete was excused or undecided in "), "{report}");
 }
 
 #[test]
-fn a_clean_sweep_says_how_many_seeds_it_ran() {
-    assert!(output_of(&["sweep", "rpc", "--seeds", "50"], 0).contains("50 seeds: every run stayed safe"));
-}
-
-#[test]
 fn a_mutant_is_caught_and_its_recording_replays_until_it_is_tampered_with() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let file = folder.path().join("violation.json");
-    let path = file.to_str().expect("a path");
+    let folder = Folder::empty();
+    let path = &*folder.arg("violation.json");
     let found = output_of(&["sweep", "raft", "--seeds", "100", "--mutant", "no-log-check", "--out", path], 1);
     assert!(found.contains("seed 1: leader-completeness is false"), "{found}");
     let replayed = output_of(&["replay", path], 0);
-    assert!(
-        replayed.contains("FALSE  leader-completeness") && replayed.contains("replays to the same state"),
-        "{replayed}"
-    );
+    assert_says(&replayed, &["FALSE  leader-completeness", "replays to the same state"]);
 
-    let mut recording: Value = serde_json::from_str(&std::fs::read_to_string(&file).expect("written")).expect("JSON");
+    let mut recording = folder.json(path);
     recording["scenario"]["seed"] = "3".into();
-    std::fs::write(&file, recording.to_string()).expect("written");
+    folder.write(path, recording.to_string());
     assert!(output_of(&["replay", path], 1).contains("the replay no longer matches the recording"));
     recording["format"] = 99.into();
-    std::fs::write(&file, recording.to_string()).expect("written");
+    folder.write(path, recording.to_string());
     assert!(output_of(&["replay", path], 2).contains("format 99"));
 }
 
 #[test]
 fn a_recorded_run_replays_from_its_file_and_from_its_link() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let file = folder.path().join("run.json");
-    let path = file.to_str().expect("a path");
+    let folder = Folder::empty();
+    let path = &*folder.arg("run.json");
     let options = ["--act", "1s restart n1", "--act", "700ms crash n1", "--until", "1500ms", "--out", path];
     let recorded = output_of(&[&["record", "raft", "--seed", "7"][..], &options].concat(), 0);
     assert!(recorded.contains("2 manual actions"), "{recorded}");
@@ -146,9 +138,9 @@ fn a_recorded_run_replays_from_its_file_and_from_its_link() {
     let cut = &link.trim()[..link.trim().len() - 2];
     assert!(output_of(&["replay", cut], 2).contains("this link can’t be opened."));
 
-    let mut recording: Value = serde_json::from_str(&std::fs::read_to_string(&file).expect("written")).expect("JSON");
+    let mut recording = folder.json(path);
     recording["lesson"] = "raft-election".into();
-    std::fs::write(&file, recording.to_string()).expect("written");
+    folder.write(path, recording.to_string());
     assert!(output_of(&["link", path], 0).starts_with("#/lesson/raft-election/1"));
     assert!(output_of(&["link", path, "--alone"], 0).starts_with("#/run/1"));
     let late = output_of(&["record", "raft", "--act", "soon crash n1", "--out", path], 2);
@@ -196,16 +188,12 @@ fn the_named_lessons_pass_the_check() {
 
 #[test]
 fn a_false_claim_is_found() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let lesson = folder.path().join("raft-election");
-    std::fs::create_dir(&lesson).expect("created");
-    let source = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../lessons/editions/1/raft-election.json");
-    std::fs::copy(source, lesson.join("lesson.json")).expect("copied");
-    let path = lesson.to_str().expect("a path");
+    let folder = Folder::empty();
+    let json = ours("lessons/editions/1/raft-election.json");
+    let path = &folder.arg("raft-election");
+    folder.write("raft-election/lesson.json", &json);
     output_of(&["lesson", "check", path], 0);
-    let json = std::fs::read_to_string(lesson.join("lesson.json")).expect("read");
-    std::fs::write(lesson.join("lesson.json"), json.replacen("\"followed-by\": 4", "\"followed-by\": 9", 1))
-        .expect("written");
+    folder.write("raft-election/lesson.json", json.replacen("\"followed-by\": 4", "\"followed-by\": 9", 1));
     let found = output_of(&["lesson", "check", path], 1);
     let (place, _) = found.split_once(", steps[0].watch.until: ").expect("the claim is named");
     let line = place.rsplit_once("lesson.json: line ").and_then(|(_, line)| line.parse::<usize>().ok());
@@ -215,17 +203,14 @@ fn a_false_claim_is_found() {
 
 #[test]
 fn each_hand_in_is_graded_against_its_own_edition() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let (files, out) = (folder.path().join("files"), folder.path().join("out"));
-    std::fs::create_dir(&files).expect("created");
+    let folder = Folder::empty();
     for (name, edition) in [("ada", ""), ("bob", r#""edition": 2,"#), ("cy", r#""edition": 2,"#)] {
         let json =
             format!(r#"{{"hand-in": 1, "lesson": "what-can-go-wrong", {edition} "name": "{name}", "steps": {{}}}}"#);
-        std::fs::write(files.join(format!("{name}.json")), json).expect("written");
+        folder.write(&format!("files/{name}.json"), json);
     }
-    output_of(&["lesson", "grade", files.to_str().expect("a path"), "--out", out.to_str().expect("a path")], 0);
-    let table = |name: &str| std::fs::read_to_string(out.join(name)).expect(name);
-    let (current, first) = (table("grades.csv"), table("grades-edition-1.csv"));
+    output_of(&["lesson", "grade", &folder.arg("files"), "--out", &folder.arg("out")], 0);
+    let (current, first) = (folder.read("out/grades.csv"), folder.read("out/grades-edition-1.csv"));
     assert!(current.contains("pay-twice") && current.contains("bob") && !current.contains("ada"), "{current}");
     assert!(first.contains("lost-reply") && first.contains("ada") && !first.contains("bob"), "{first}");
 }
@@ -234,10 +219,8 @@ fn each_hand_in_is_graded_against_its_own_edition() {
 fn a_missing_translation_is_reported_and_a_wrong_one_fails() {
     let folder =
         curriculum(r#"{"units": [{"id": "locks", "lessons": ["one", "two"]}]}"#, &[("one", &[]), ("two", &[])]);
-    let path = folder.path().to_str().expect("a path");
-    let write = |file: &str, text: &str| {
-        std::fs::write(folder.path().join(file), format!("# T\n\n## w\n### W\n{text}\n")).expect("written");
-    };
+    let path = &folder.0.path().display().to_string();
+    let write = |file: &str, text: &str| folder.write(file, format!("# T\n\n## w\n### W\n{text}\n"));
     write("one/en.md", "Wait for 50 ms.");
     write("one/zh.md", "等待 50 ms。");
     let found = output_of(&["lesson", "check", path], 0);
@@ -250,42 +233,35 @@ fn a_missing_translation_is_reported_and_a_wrong_one_fails() {
 #[test]
 fn unknown_names_in_a_lessons_text_are_found() {
     let folder = curriculum(r#"{"units": [{"id": "u", "lessons": ["one"]}]}"#, &[("one", &[])]);
-    let lesson = folder.path().join("one");
-    let path = lesson.to_str().expect("a path");
-    let write =
-        |words: &str| std::fs::write(lesson.join("en.md"), format!("# T\n\n## w\n### W\n{words}\n")).expect("written");
+    let path = &folder.arg("one");
+    let write = |words: &str| folder.write("one/en.md", format!("# T\n\n## w\n### W\n{words}\n"));
     write("[[n1]] sends {{RequestVote}}.\n{{Vote}} or {{Vote, refused}}.");
     output_of(&["lesson", "check", path], 0);
     write("[[n9]] sends {{RequestVote}}.\n{{AppendReply}} comes back.");
     let found = output_of(&["lesson", "check", path], 1);
     assert!(found.contains("en.md: line 5: there’s no node n9 in this step. Choose from n1"), "{found}");
-    assert!(
-        found.contains("en.md: line 6: there’s no message called “AppendReply”. Choose from RequestVote"),
-        "{found}"
-    );
+    assert_says(&found, &["en.md: line 6: there’s no message called “AppendReply”. Choose from RequestVote"]);
 }
 
 /// Creates a folder of lessons with this `index.json`. Each lesson comes with the IDs of the lessons it requires.
-fn curriculum(index: &str, lessons: &[(&str, &[&str])]) -> tempfile::TempDir {
-    let folder = tempfile::tempdir().expect("a folder");
+fn curriculum(index: &str, lessons: &[(&str, &[&str])]) -> Folder {
+    let folder = Folder::empty();
     for (id, requires) in lessons {
         let lesson = serde_json::json!({
             "format": 1, "id": id, "minutes": 1, "requires": requires,
             "scenario": { "protocol": "raft", "servers": 3, "seed": "1" },
             "steps": [{ "watch": { "id": "w", "until": { "leader": {} } } }],
         });
-        let lesson_folder = folder.path().join(id);
-        std::fs::create_dir(&lesson_folder).expect("created");
-        std::fs::write(lesson_folder.join("lesson.json"), lesson.to_string()).expect("written");
-        std::fs::write(lesson_folder.join("en.md"), "# T\n\n## w\n### W\nWords.\n").expect("written");
+        folder.write(&format!("{id}/lesson.json"), lesson.to_string());
+        folder.write(&format!("{id}/en.md"), "# T\n\n## w\n### W\nWords.\n");
     }
-    std::fs::write(folder.path().join("index.json"), index).expect("written");
+    folder.write("index.json", index);
     folder
 }
 
 /// Creates such a folder, checks its lessons, and returns the output.
 fn check_curriculum(index: &str, lessons: &[(&str, &[&str])], exit: i32) -> String {
-    output_of(&["lesson", "check", curriculum(index, lessons).path().to_str().expect("a path")], exit)
+    output_of(&["lesson", "check", curriculum(index, lessons).0.path().to_str().expect("a path")], exit)
 }
 
 #[test]
@@ -304,10 +280,7 @@ fn a_lesson_has_to_come_after_those_it_requires() {
     let cycle =
         "first/lesson.json: line 1, requires[0]: these lessons have a circular dependency (first → second → first)";
     assert!(found.contains(cycle), "{found}");
-    assert!(
-        found.contains("second/lesson.json: line 1, requires[0]: these lessons have a circular dependency"),
-        "{found}"
-    );
+    assert_says(&found, &["second/lesson.json: line 1, requires[0]: these lessons have a circular dependency"]);
     assert!(found.contains("third/lesson.json: line 1, requires[0]: “nowhere” isn’t listed in index.json"), "{found}");
     assert!(found.contains("3 lessons checked, 3 problems"), "{found}");
 
@@ -326,9 +299,8 @@ fn a_lesson_has_to_come_after_those_it_requires() {
 
 #[test]
 fn a_run_that_reaches_a_limit_says_when_it_ends() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let out = folder.path().join("run.json");
-    let record = |args: &[&str]| output_of(&[&["record", "--out", out.to_str().expect("a path")], args].concat(), 0);
+    let folder = Folder::empty();
+    let record = |args: &[&str]| output_of(&[&["record", "--out", &folder.arg("run.json")], args].concat(), 0);
     let long = record(&["raft", "--until", "3500s", "--act", "1s pause c1"]);
     assert!(long.contains("s instead of 3500.000 s, because it has reached the limit on events (500000)"), "{long}");
     assert!(!record(&["raft", "--until", "35s"]).contains("warning"));
@@ -336,25 +308,20 @@ fn a_run_that_reaches_a_limit_says_when_it_ends() {
 
 #[test]
 fn explore_finds_a_shortest_run_that_replays() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let out = folder.path().join("found.json");
-    let out = out.to_str().expect("a path");
+    let folder = Folder::empty();
+    let out = &*folder.arg("found.json");
     let explore = |args: &[&str], code| output_of(&[&["explore", "raft", "--out", out][..], args].concat(), code);
     let found = explore(&["--mutant", "forgets-vote"], 1);
     assert!(found.contains("election-safety is false: n1 and n3 both won the election in term 1"), "{found}");
-    assert!(
-        found.contains("shortest run found, 7 actions:") && found.contains("deliver n1>n2 RequestVote#1"),
-        "{found}"
-    );
+    assert_says(&found, &["shortest run found, 7 actions:", "deliver n1>n2 RequestVote#1"]);
     let again = output_of(&["replay", out], 0);
     assert!(again.contains("FALSE  election-safety") && again.contains("replays to the same state"), "{again}");
 }
 
 #[test]
 fn explore_says_whether_a_condition_can_become_true() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let out = folder.path().join("found.json");
-    let out = out.to_str().expect("a path");
+    let folder = Folder::empty();
+    let out = &*folder.arg("found.json");
     let ask = |condition: &str, more: &[&str], code| {
         output_of(
             &[&["explore", "raft", "--out", out, "--crashes", "0", "--until", condition][..], more].concat(),
@@ -389,10 +356,7 @@ fn explore_says_whether_the_search_is_complete() {
         assert!(clean.contains(words), "{clean}");
     }
     let stopped = output_of(&["explore", "raft", "--states", "1000"], 3);
-    assert!(
-        stopped.contains("stopped by the limit on states") && stopped.contains("unique states    1000"),
-        "{stopped}"
-    );
+    assert_says(&stopped, &["stopped by the limit on states", "unique states    1000"]);
     let seen = output_of(&["explore", "raft", "--fires", "1", "--property", "entry-committed"], 0);
     assert!(seen.contains("seen   entry-committed (sometimes)"), "{seen}");
     assert!(output_of(&["explore", "raft", "--property", "nonsense"], 2).contains("Choose from election-safety, "));
@@ -405,10 +369,8 @@ fn explore_says_whether_the_search_is_complete() {
 
 #[test]
 fn explore_finds_one_situation_and_later_another() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let out = folder.path().join("found.json");
-    let ask =
-        |goal, code| output_of(&["explore", "raft", "--out", out.to_str().expect("a path"), "--until", goal], code);
+    let folder = Folder::empty();
+    let ask = |goal, code| output_of(&["explore", "raft", "--out", &folder.arg("found.json"), "--until", goal], code);
     assert!(ask(r#"{"first": {"leader": {}}, "later": {"no-leader": {}}}"#, 0).contains("deliver"));
     assert!(ask(r#"{"first": {"leaders": {}}, "later": {"no-leader": {}}}"#, 2).contains("--until needs a condition"));
 }
@@ -434,9 +396,8 @@ fn predicates_are_listed_and_the_schema_is_printed() {
 
 #[test]
 fn a_violation_is_explained_and_replayed_without_its_crash() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let out = folder.path().join("found.json");
-    let out = out.to_str().expect("a path");
+    let folder = Folder::empty();
+    let out = &*folder.arg("found.json");
     output_of(&["explore", "raft", "--out", out, "--mutant", "forgets-vote", "--crashes", "1"], 1);
     let why = output_of(&["why", out], 0);
     assert!(why.contains("Election safety became false here") && why.contains("newest first"), "{why}");
@@ -498,9 +459,8 @@ fn an_idle_cluster_gets_a_request() {
 
 #[test]
 fn a_new_lesson_can_be_checked_packed_and_graded() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let path = |name: &str| folder.path().join(name).to_str().expect("a path").to_owned();
-    let (lesson, file, out) = (&path("my-lesson"), &path("packed.json"), &path("out"));
+    let folder = Folder::empty();
+    let (lesson, file, out) = (&folder.arg("my-lesson"), &folder.arg("packed.json"), &folder.arg("out"));
     output_of(&["lesson", "new", lesson, "--clock"], 0);
     assert!(output_of(&["lesson", "new", lesson], 2).contains("already exists"));
     std::fs::write(file, output_of(&["lesson", "pack", lesson], 0)).expect("written");
@@ -509,8 +469,7 @@ fn a_new_lesson_can_be_checked_packed_and_graded() {
     // Gradescope needs a result even if a student uploads something else.
     for (upload, score) in [("tests/fuzz/seeds/hand-ins", 1), ("tests/recordings", 0)] {
         output_of(&["lesson", "grade", upload, "--lesson", file, "--out", out, "--gradescope"], 0);
-        let results = std::fs::read_to_string(path("out/results.json")).expect("written");
-        assert_eq!(results.parse::<Value>().expect("JSON")["score"], score);
+        assert_eq!(folder.json("out/results.json")["score"], score);
     }
 }
 
@@ -520,10 +479,7 @@ fn node_test_names_the_line_and_saves_a_run_that_replays() {
     let [file, out] = ["node.js", "run.json"].map(|name| folder.path().join(name).display().to_string());
     std::fs::write(&file, "export default class {\n  request(client, op) { op.a.b; }\n}").expect("written");
     let printed = output_of(&["node", "test", &file, "--contract", "register", "--out", &out], 1);
-    assert!(
-        printed.contains("FAILED   one-client") && printed.contains("node.js:2: n1 stopped at line 2"),
-        "{printed}"
-    );
+    assert_says(&printed, &["FAILED   one-client", "node.js:2: n1 stopped at line 2"]);
     assert!(output_of(&["why", &out], 0).contains("invoke c1 read"));
     assert!(output_of(&["node", "test", &file, "--contract", "queue"], 2).contains("choose register, kv"));
     assert!(output_of(&["node", "test", &file, "--contract", "kv", "--servers", "0"], 2).contains("servers"));

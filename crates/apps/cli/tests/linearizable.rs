@@ -1,8 +1,8 @@
 //! Tests `quorum linearizable` from the outside, with well-known histories and with invalid files.
 
-use std::path::PathBuf;
-
 use serde_json::{Value, json};
+
+use crate::{assert_says, nothing_checked::judge};
 
 fn output_of(args: &[&str], code: i32) -> String {
     crate::quorum("", [&["linearizable"], args].concat(), code)
@@ -25,10 +25,7 @@ fn a_stale_read_is_reported_with_the_longest_valid_order() {
         .map(|(a, b)| [a, b])
         .expect("the output names the offending operation");
     assert!(breaks.starts_with("  operations[2]  b  read → \"1\"  (4 to 5)\n"), "{output}");
-    assert!(
-        output.contains("the longest valid order, 2 operations:\n  operations[0]  a  write \"1\"  (0 to 1)\n"),
-        "{output}"
-    );
+    assert_says(&output, &["the longest valid order, 2 operations:\n  operations[0]  a  write \"1\"  (0 to 1)\n"]);
     assert!(output.ends_with("none of them fits:\n  operations[2]  b  read → \"1\"  (4 to 5)\n"), "{output}");
     assert_eq!(
         result_of("stale-read", 1),
@@ -76,24 +73,15 @@ fn a_search_that_is_stopped_exits_with_3() {
     assert!(output_of(&[&example("stale-read"), "--steps", "1"], 3).contains("undecided after 1 steps"));
 }
 
-/// Creates a file with this content, in a folder that's deleted when it's dropped.
-fn file(content: &str) -> (tempfile::TempDir, PathBuf) {
-    let folder = tempfile::tempdir().expect("a folder");
-    let path = folder.path().join("history.json");
-    std::fs::write(&path, content).expect("written");
-    (folder, path)
-}
-
 fn operation(fields: &str) -> String {
     format!(r#"{{ "operations": [{{ "client": "a", "call": 1, {fields} }}] }}"#)
 }
 
 #[test]
 fn the_model_is_named_in_the_file_or_in_the_command() {
-    let (_folder, path) = file(&operation(r#""return": 2, "op": "read", "result": null"#));
-    let path = path.to_str().expect("a path");
-    assert!(output_of(&[path], 2).contains("model: is missing. Add \"model\""));
-    output_of(&[path, "--model", "register"], 0);
+    let history = operation(r#""return": 2, "op": "read", "result": null"#);
+    assert!(judge("linearizable", &history, 2).contains("model: is missing. Add \"model\""));
+    judge("linearizable --model register", &history, 0);
     assert!(output_of(&[&example("stale-read"), "--model", "lock"], 2).contains("the file says \"register\""));
     assert!(output_of(&["--help"], 0).contains("A client does one\nthing at a time"));
 }
@@ -118,9 +106,8 @@ fn errors_say_where_the_problem_is_and_how_to_fix_it() {
         ("counter", r#""op": "add", "value": 9223372036854775808"#, "isn’t a 64-bit whole number"),
         ("lock", r#""op": "acquire", "return": 2"#, "needs a \"result\" (true or false)"),
     ] {
-        let (_folder, path) = file(&operation(fields));
-        let output = output_of(&[path.to_str().expect("a path"), "--model", model], 2);
-        assert!(output.contains(expected) && output.contains("history.json: "), "{fields}: {output}");
+        let output = judge(&format!("linearizable --model {model}"), &operation(fields), 2);
+        assert!(output.contains(expected) && output.contains("history: "), "{fields}: {output}");
     }
     let long = "k".repeat(201);
     for (content, expected) in [
@@ -128,17 +115,12 @@ fn errors_say_where_the_problem_is_and_how_to_fix_it() {
         ("{ \"operations\": 7 }", "expected a list, […]"),
         (&operation(&format!(r#""op": "delete", "key": "{long}""#)), "\"key\" is 201 bytes long, and the limit is 200"),
     ] {
-        let (_folder, path) = file(content);
-        let output = output_of(&[path.to_str().expect("a path"), "--model", "kv"], 2);
+        let output = judge("linearizable --model kv", content, 2);
         assert!(output.contains(expected), "{content}: {output}");
     }
     let two = r#"{ "operations": [{ "client": "a", "call": 1, "return": 5, "op": "delete", "key": "x" },
         { "client": "a", "call": 2, "op": "delete", "key": "x" }] }"#;
-    let (_folder, path) = file(two);
-    let output = output_of(&[path.to_str().expect("a path"), "--model", "kv"], 2);
-    assert!(
-        output.contains("operations[1]: is called before operations[0] of the same client has returned"),
-        "{output}"
-    );
+    let output = judge("linearizable --model kv", two, 2);
+    assert_says(&output, &["operations[1]: is called before operations[0] of the same client has returned"]);
     assert!(output_of(&["no-such-file.json"], 2).contains("can’t be read"));
 }

@@ -5,6 +5,7 @@ mod built_in_lessons;
 mod class;
 mod commands;
 mod consistency;
+mod folder;
 mod jepsen;
 mod linearizable;
 mod nothing_checked;
@@ -17,6 +18,8 @@ mod time_limit;
 mod verdicts;
 
 use std::{fs, path::Path, process::Command};
+
+use folder::Folder;
 
 const QUORUM: &str = env!("CARGO_BIN_EXE_quorum");
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../..");
@@ -46,4 +49,9 @@ fn quorum<'a>(folder: impl AsRef<Path>, args: impl IntoIterator<Item = &'a str>,
 /// Reads a file of the project.
 fn ours(file: &str) -> String {
     fs::read_to_string(Path::new(ROOT).join(file)).expect(file)
+}
+
+#[track_caller]
+fn assert_says(printed: &str, parts: &[&str]) {
+    parts.iter().for_each(|part| assert!(printed.contains(part), "{part}: {printed}"));
 }

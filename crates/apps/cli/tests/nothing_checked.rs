@@ -1,11 +1,11 @@
 //! A history gets no “yes” unless something in it was checked.
 
-use crate::outside::Folder;
+use crate::Folder;
 
 /// Runs a command on a history.
 #[track_caller]
-fn judge(command: &str, history: &str, code: i32) -> String {
-    let folder = Folder::new();
+pub fn judge(command: &str, history: &str, code: i32) -> String {
+    let folder = Folder::empty();
     folder.write("history", history);
     folder.run(&format!("{command} history"), code)
 }

@@ -1,8 +1,8 @@
 //! No command destroys a file.
 
 use crate::{
-    ours,
-    outside::{Folder, hand_in, small_site},
+    Folder, ours,
+    outside::{hand_in, site_folder},
 };
 
 #[test]
@@ -76,8 +76,7 @@ fn grading_nothing_is_an_error_and_edited_grades_are_kept() {
 
 #[test]
 fn a_site_only_replaces_what_it_has_written() {
-    let folder = Folder::new();
-    small_site(&folder);
+    let folder = site_folder();
     folder.run("site out --site built --lessons my-lesson", 0);
     folder.write("out/CNAME", "example.edu");
     for file in ["out/lessons/my-lesson/en.md", "out/lessons/lab-lock/solution.js"] {
@@ -98,8 +97,7 @@ fn a_site_only_replaces_what_it_has_written() {
 
 #[test]
 fn no_site_is_written_from_a_wrong_level() {
-    let folder = Folder::new();
-    small_site(&folder);
+    let folder = site_folder();
     folder.run("lesson new game", 0);
     folder.write("game/lesson.json", folder.read("game/lesson.json").replace("\"par\": ", "\"par\": 1"));
     assert!(folder.run("site out --site built --lessons game", 2).contains("Set `par` to"));

@@ -4,7 +4,6 @@ use std::{
     fs,
     io::{BufRead, BufReader, Cursor, Read, Write},
     net::TcpStream,
-    path::PathBuf,
     process::{Command, Stdio},
 };
 
@@ -12,36 +11,7 @@ use quorum_sim::link::pack;
 use serde_json::{Value, json};
 use zip::{ZipArchive, ZipWriter, write::SimpleFileOptions};
 
-use crate::{QUORUM, ours};
-
-/// A folder with the lesson `my-lesson`.
-pub struct Folder(tempfile::TempDir);
-
-impl Folder {
-    pub fn new() -> Self {
-        let folder = Self(tempfile::tempdir().expect("a folder"));
-        folder.run("lesson new my-lesson --clock", 0);
-        folder
-    }
-
-    pub fn path(&self, name: &str) -> PathBuf {
-        self.0.path().join(name)
-    }
-
-    pub fn write(&self, name: &str, content: impl AsRef<[u8]>) {
-        let file = self.path(name);
-        fs::create_dir_all(file.parent().expect("a folder")).and_then(|()| fs::write(file, content)).expect(name);
-    }
-
-    pub fn read(&self, name: &str) -> String {
-        fs::read_to_string(self.path(name)).expect(name)
-    }
-
-    #[track_caller]
-    pub fn run(&self, line: &str, code: i32) -> String {
-        crate::quorum(&self.0, line.split(' '), code)
-    }
-}
+use crate::{Folder, QUORUM, ours};
 
 fn utf16(text: &str) -> Vec<u8> {
     format!("\u{feff}{}", text.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect()
@@ -105,7 +75,7 @@ fn a_counter_reads_nil_until_something_is_added() {
 
 #[test]
 fn the_check_reports_text_that_students_would_not_get() {
-    let folder = Folder::new();
+    let folder = site_folder();
     let text = folder.read("my-lesson/en.md");
     let answer = text.lines().find(|line| line.starts_with("- (")).expect("an answer");
     let hint = text.lines().find(|line| line.ends_with("# Hint")).expect("a hint");
@@ -125,7 +95,6 @@ fn the_check_reports_text_that_students_would_not_get() {
     folder.write("my-lesson/en.md", [edited.as_bytes(), b"\xe9.\n"].concat());
     fs::rename(folder.path("my-lesson"), folder.path("week5")).expect("renamed");
     folder.run("lesson check week5", 0);
-    small_site(&folder);
     folder.run("site out --site built --lessons week5 --class", 0);
     let published = folder.read("out/lessons/my-lesson/en.md");
     assert!(published.ends_with("Café.\n") && !published.contains("secret"), "{published}");
@@ -354,7 +323,8 @@ fn the_autograder_refuses_a_classmates_file() {
 }
 
 /// The browser tests open a real site.
-pub fn small_site(folder: &Folder) {
+pub fn site_folder() -> Folder {
+    let folder = Folder::new();
     folder.write("built/index.html", "the start page");
     folder.write("built/404.html", "no such page");
     folder.write(
@@ -367,12 +337,12 @@ pub fn small_site(folder: &Folder) {
             folder.write(&format!("built/lessons/lab-lock/{file}{end}"), ours(&format!("lessons/lab-lock/{file}")));
         }
     }
+    folder
 }
 
 #[test]
 fn a_class_site_has_no_solution_left() {
-    let folder = Folder::new();
-    small_site(&folder);
+    let folder = site_folder();
     folder.write("my-lesson/key.md", "restart n2");
     assert!(folder.run("site out", 2).contains("Run `cargo xtask build`"));
     assert!(folder.run("site my-lesson --site built", 2).contains("already has files"));
@@ -392,8 +362,7 @@ fn a_class_site_has_no_solution_left() {
 
 #[test]
 fn earlier_editions_are_published_as_one_file_and_give_nothing_away() {
-    let folder = Folder::new();
-    small_site(&folder);
+    let folder = site_folder();
     let mut lesson: Value = folder.read("my-lesson/lesson.json").parse().expect("JSON");
     let steps = Value::from_iter(
         lesson["steps"]
@@ -431,8 +400,7 @@ fn earlier_editions_are_published_as_one_file_and_give_nothing_away() {
 
 #[test]
 fn an_instructors_version_of_a_lesson_that_left_the_map_is_on_the_map() {
-    let folder = Folder::new();
-    small_site(&folder);
+    let folder = site_folder();
     let index =
         r#"{"units": [{"id": "labs", "lessons": ["lab-lock", "my-lesson"]}], "replaced": {"my-lesson": "lab-lock"}}"#;
     folder.write("built/lessons/index.json", index);
@@ -443,8 +411,7 @@ fn an_instructors_version_of_a_lesson_that_left_the_map_is_on_the_map() {
 #[test]
 fn a_replaced_lesson_does_not_start_with_the_first_screen_of_the_original() {
     const PAGE: &str = "<body>\n<template data-first-screen=\"all\">cards</template>\n<div>text</div>";
-    let folder = Folder::new();
-    small_site(&folder);
+    let folder = site_folder();
     folder.write("built/lessons/my-lesson/lesson.json", "{}");
     for lesson in ["my-lesson", "lab-lock"] {
         folder.write(&format!("built/lessons/{lesson}/index.html"), PAGE);
@@ -456,8 +423,7 @@ fn a_replaced_lesson_does_not_start_with_the_first_screen_of_the_original() {
 
 #[test]
 fn a_reload_shows_a_changed_lesson() {
-    let folder = Folder::new();
-    small_site(&folder);
+    let folder = site_folder();
     let args = "serve --port 0 --site built --lessons my-lesson".split(' ');
     let mut server =
         Command::new(QUORUM).current_dir(&folder.0).args(args).stdout(Stdio::piped()).spawn().expect("it starts");
@@ -522,8 +488,7 @@ fn a_generated_problem_set_is_the_released_one_without_its_guessable_tasks() {
     folder.write("set/lesson.json", empty.to_string());
     assert!(folder.run("lesson problems set --runs 0", 2).contains("no short attack"));
     folder.run("lesson problems set", 0);
-    let written = fs::read_to_string(folder.0.path().join("set/lesson.json")).expect("it was written");
-    let mut written: Value = written.parse().expect("JSON");
+    let mut written = folder.json("set/lesson.json");
     let generated = take_second_puzzles(&mut written);
     let released = take_second_puzzles(&mut on_site);
     assert_eq!(written, on_site);
@@ -533,8 +498,7 @@ fn a_generated_problem_set_is_the_released_one_without_its_guessable_tasks() {
     assert_eq!(generated.len(), 17);
 
     folder.run("lesson problems set --runs 200 --turns", 0);
-    let written = fs::read_to_string(folder.0.path().join("set/lesson.json")).expect("it was written");
-    let turn = &written.parse::<Value>().expect("JSON")["steps"][0]["turn"];
+    let turn = &folder.json("set/lesson.json")["steps"][0]["turn"];
     assert!(turn["graded"] == true && turn["variations"].as_array().is_some_and(|all| all.len() > 9), "{turn}");
 }
 
@@ -551,7 +515,6 @@ fn swapping_servers_makes_the_byzantine_set_from_its_first_tasks() {
     assert!(folder.run("lesson problems set --swap n2,n7", 2).contains("names n7"));
     for round in ["the first run", "a second run"] {
         folder.run("lesson problems set --swap n2,n3,n4,n5", 0);
-        let written = fs::read_to_string(folder.0.path().join("set/lesson.json")).expect("it was written");
-        assert!(written.parse::<Value>().expect("JSON") == on_site, "{round} writes other tasks");
+        assert!(folder.json("set/lesson.json") == on_site, "{round} writes other tasks");
     }
 }

@@ -1,14 +1,14 @@
 //! An instructor checks and grades a lab that gives partial credit.
 
-use std::{fs, path::Path};
-
 use serde_json::{Value, json};
+
+use crate::Folder;
 
 const STARTER: &str = include_str!("../../../../lessons/lab-lock/starter.js");
 const SOLUTION: &str = include_str!("../../../../lessons/lab-lock/solution.js");
 
 /// Writes a lab with these weights into the folder, and runs `quorum lesson` there.
-fn lesson(folder: &Path, weights: &Value, args: &str, code: i32) -> String {
+fn lesson(folder: &Folder, weights: &Value, args: &str, code: i32) -> String {
     let lab = json!({
         "format": 1, "id": "lab", "minutes": 5,
         "scenario": { "protocol": "node", "servers": 1, "clients": 2, "seed": "1" },
@@ -19,18 +19,17 @@ fn lesson(folder: &Path, weights: &Value, args: &str, code: i32) -> String {
         "files": { "starter.js": [STARTER], "solution.js": [SOLUTION] },
         "text": { "en": ["# Lab", "", "## lock", "### Lock", "Write it."] },
     });
-    fs::write(folder.join("lab.json"), lab.to_string()).expect("written");
-    crate::quorum(folder, ["lesson"].into_iter().chain(args.split(' ')), code)
+    folder.write("lab.json", lab.to_string());
+    folder.run(&format!("lesson {args}"), code)
 }
 
 /// Returns what the grader prints, the CSV, and the results for Gradescope.
 fn grade(weights: &Value, code: &str) -> (String, String, Value) {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = Folder::empty();
     let hand_in = json!({ "hand-in": 1, "lesson": "lab", "name": "Ada", "steps": { "lock": { "code": code } } });
-    fs::write(folder.path().join("ada.json"), hand_in.to_string()).expect("written");
-    let printed = lesson(folder.path(), weights, "grade . --lesson lab.json --gradescope", 0);
-    let read = |name| fs::read_to_string(folder.path().join("grades").join(name)).expect("written");
-    (printed, read("grades.csv"), serde_json::from_str(&read("results.json")).expect("JSON"))
+    folder.write("ada.json", hand_in.to_string());
+    let printed = lesson(&folder, weights, "grade . --lesson lab.json --gradescope", 0);
+    (printed, folder.read("grades/grades.csv"), folder.json("grades/results.json"))
 }
 
 fn forgetful() -> String {
@@ -69,8 +68,8 @@ fn code_without_work_earns_nothing() {
 
 #[test]
 fn the_check_rejects_wrong_weights() {
-    let folder = tempfile::tempdir().expect("a folder");
-    lesson(folder.path(), &json!({ "restart": 100, "one-client": 0 }), "check lab.json", 0);
+    let folder = Folder::empty();
+    lesson(&folder, &json!({ "restart": 100, "one-client": 0 }), "check lab.json", 0);
     for (weights, expected) in [
         (json!({ "lost-reply": 1 }), "“lost-reply”, which isn’t one of this step’s tests. Choose from one-client"),
         (json!({ "restart": 101 }), "from 0 to 100"),
@@ -79,7 +78,7 @@ fn the_check_rejects_wrong_weights() {
         (json!({ "several-clients": 0, "restart": 0 }), "a test that the starting code fails"),
         (json!({ "one-client": 0, "several-clients": 0, "restart": 0 }), "a weight above 0"),
     ] {
-        let printed = lesson(folder.path(), &weights, "check lab.json", 1);
+        let printed = lesson(&folder, &weights, "check lab.json", 1);
         assert!(printed.contains(expected), "{weights}: {printed}");
     }
 }

@@ -1,24 +1,23 @@
 //! What the command line says about a run is true of it, and every command takes a scenario.
 
-use std::fs;
-
 use serde_json::{Value, json};
-use tempfile::TempDir;
+
+use crate::Folder;
 
 /// A folder with `run.json`: three servers and a client, which do these things at these milliseconds.
-fn scenario(protocol: &str, script: &[(u64, &str)]) -> TempDir {
+fn scenario(protocol: &str, script: &[(u64, &str)]) -> Folder {
     let script: Value = script.iter().map(|(ms, act)| json!({ "at-us": 1000 * ms, "act": act })).collect();
     let network = json!({ "default": { "latency-us": 10_000, "jitter-us": 0 } });
     let scenario =
         json!({ "protocol": protocol, "servers": 3, "clients": 1, "seed": "1", "network": network, "script": script });
-    let folder = tempfile::tempdir().expect("a folder");
-    fs::write(folder.path().join("run.json"), scenario.to_string()).expect("it's writable");
+    let folder = Folder::empty();
+    folder.write("run.json", scenario.to_string());
     folder
 }
 
 #[track_caller]
-fn quorum(folder: &TempDir, line: &str) -> String {
-    let output = crate::command(folder, line.split(' ')).output().expect("it starts");
+fn quorum(folder: &Folder, line: &str) -> String {
+    let output = crate::command(&folder.0, line.split(' ')).output().expect("it starts");
     assert!(output.stderr.is_empty(), "{line}: {}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
@@ -62,7 +61,7 @@ fn a_follower_is_only_synced_once_it_has_saved() {
 
 #[test]
 fn why_explains_the_property_that_the_search_found_with_both_decisions() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = Folder::empty();
     assert!(quorum(&folder, "explore two-phase-commit --mutant aborts-in-doubt").contains("one-decision"));
     let printed = quorum(&folder, "why violation.json");
     assert!(printed.lines().nth(1).is_some_and(|line| line.contains("(one-decision)")), "{printed}");
@@ -85,7 +84,7 @@ fn a_scenario_gives_what_its_recording_gives() {
 
 #[test]
 fn a_repeated_mutant_combines_the_variants() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = Folder::empty();
     // A key that never expires can't change hands, so the second bug hides the first, and its own damage is found.
     let search = "explore redis-lock --mutant deletes-anyones";
     assert!(quorum(&folder, search).contains("owner-releases is false"));
@@ -99,11 +98,10 @@ fn a_repeated_mutant_combines_the_variants() {
 
 #[test]
 fn run_and_record_take_a_variant_and_settings() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = Folder::empty();
     let cluster = "autoscaler --set load=2 --mutant no-window --until 1s";
     quorum(&folder, &format!("record {cluster} --out recorded.json"));
-    let recording: Value =
-        fs::read_to_string(folder.path().join("recorded.json")).expect("a file").parse().expect("JSON");
+    let recording = folder.json("recorded.json");
     assert_eq!(
         [&recording["scenario"]["mutant"], &recording["scenario"]["options"]["load"]],
         [&json!("no-window"), &json!(2)]

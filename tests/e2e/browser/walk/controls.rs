@@ -59,8 +59,7 @@ fn answer_questions(page: &Page, label: &str, nodes: &[&str], typed: &str, event
         match next.as_str().unwrap_or_default() {
             "done" => return,
             "type" => {
-                page.click(".way-list input");
-                page.type_in(typed);
+                page.type_into(".way-list input", typed);
                 page.press("Enter");
             }
             control => page.click(control),

@@ -59,6 +59,16 @@ pub fn wait_for_stop(page: &Page) {
     go_on_until(page, "time to stop", "true");
 }
 
+/// Plays the open step to its end.
+pub fn play_step(page: &Page) {
+    go_on_until(page, "the end of the step", "main === 'leave'");
+}
+
+pub fn leave_step(page: &Page) {
+    play_step(page);
+    press_main(page, "leave");
+}
+
 /// Presses the main button. A real click right after another one would count as a double click.
 pub fn press_main(page: &Page, action: &str) {
     page.until(&format!("the main button to {action}"), "(one(`[data-main=${arg}]`).click(), true)", action);

@@ -29,8 +29,7 @@ pub struct Learner {
 
 impl Learner {
     pub fn open(source: LessonSource) -> Self {
-        let mut engine = quorum_tests::engine();
-        let scene = engine.ask(Command::OpenLesson(source)).unwrap_or_else(|problem| panic!("{}", say(&problem.text)));
+        let (engine, scene) = crate::start(Command::OpenLesson(source));
         Self { engine, scene, has_played: false, next_move_us: 0 }
     }
 

@@ -14,7 +14,7 @@ use quorum_lesson::{Lesson, Step};
 use quorum_scene::{Command, LessonSource};
 use quorum_tests::plan::plans;
 
-use super::{curriculum, file, guided_folders, lesson};
+use super::{curriculum, file, guided_folders, lesson, source};
 use learner::Learner;
 
 /// Walks through the steps that `is_wanted` accepts, and returns what went wrong in each. `seed` is the student's.
@@ -31,10 +31,6 @@ fn walk(json: &str, seed: Option<u64>, mut is_wanted: impl FnMut(&Step) -> bool)
         }
     }
     failures
-}
-
-fn source(folder: &str) -> String {
-    file(&format!("{folder}/lesson.json"))
 }
 
 #[test]

@@ -16,12 +16,12 @@ use super::project::{Project, example};
 fn programs_only_run_behind_the_flag() {
     let project = Project::new(Python, "lock");
     project.run("node hand-in --lesson lab-lock --name Bob --out class/bob.json", 0);
-    project.write("server.py", &example(Python, "lock/solution"));
+    project.write("server.py", example(Python, "lock/solution"));
     project.run("node hand-in --lesson lab-lock --name Ada --out class/ada.json", 0);
     let mut work: Value = project.read("class/ada.json").replace("Ada", "Eve").parse().expect("JSON");
     let files = json!({ "server.py": example(Python, "lock/solution"), "../../outside.py": "" });
     work["steps"]["lock"]["code"] = json!({ "program": { "files": files } }).to_string().into();
-    project.write("class/eve.json", &work.to_string());
+    project.write("class/eve.json", work.to_string());
 
     let printed = project.run("lesson grade class", 2);
     assert!(printed.contains("ada.json: not graded") && printed.contains("--run-untrusted-programs"), "{printed}");
@@ -34,7 +34,7 @@ fn programs_only_run_behind_the_flag() {
 /// A class in which Ada has solved the lab in Python.
 fn class() -> Project {
     let project = Project::new(Python, "lock");
-    project.write("server.py", &example(Python, "lock/solution"));
+    project.write("server.py", example(Python, "lock/solution"));
     project.run("node hand-in --lesson lab-lock --name Ada --out class/ada.json", 0);
     project
 }
@@ -44,7 +44,7 @@ fn class() -> Project {
 fn a_broken_python_stops_the_grading_unless_another_one_works() {
     let project = class();
     let install = |name: &str, script: &str| {
-        project.write(name, &format!("#!/bin/sh\n{script}"));
+        project.write(name, format!("#!/bin/sh\n{script}"));
         fs::set_permissions(project.path(name), PermissionsExt::from_mode(0o755)).expect(name);
     };
     let grade = || {
@@ -95,10 +95,10 @@ sys.exit(" ".join([works("own.txt", "w"), works({grades:?}, "a"), works({solutio
 #[ignore = "takes several seconds"]
 fn a_project_with_its_own_hand_in_is_tested_once() {
     let project = class();
-    project.write("class/server.py", &example(Python, "lock/solution"));
+    project.write("class/server.py", example(Python, "lock/solution"));
     let grade = || project.run("lesson grade class --gradescope --lesson lab-lock --run-untrusted-programs", 0);
     assert!(!grade().contains("server.py: Student"));
-    project.write("class/server.py", &example(Python, "lock/starter"));
+    project.write("class/server.py", example(Python, "lock/starter"));
     assert!(grade().contains("server.py: Student"));
 }
 
@@ -106,7 +106,7 @@ fn a_project_with_its_own_hand_in_is_tested_once() {
 fn is_graded_on_gradescope(language: Language) {
     let project = Project::new(language, "lock");
     // The start of a program for Linux. Packing the real one takes long.
-    project.write("small", &format!("\x7fELF{}\x3e\0", "\0".repeat(14)));
+    project.write("small", format!("\x7fELF{}\x3e\0", "\0".repeat(14)));
     project.run("lesson autograder lab-lock --program small", 0);
     let zip = File::open(project.path("autograder.zip")).expect("it was written");
     zip::ZipArchive::new(zip).and_then(|mut zip| zip.extract(project.path("source"))).expect("a zip");
@@ -114,7 +114,7 @@ fn is_graded_on_gradescope(language: Language) {
     assert!(!project.read("source/lessons/lab-lock/lesson.json").contains("solution"));
     let program = project.path("source/quorum");
     fs::remove_file(&program).and_then(|()| symlink(env!("CARGO_BIN_EXE_quorum"), program)).expect("a link");
-    project.write("run_autograder", &project.read("source/run_autograder"));
+    project.write("run_autograder", project.read("source/run_autograder"));
     project.write("submission_metadata.json", r#"{ "users": [{ "name": "Ada Lovelace" }] }"#);
     for (code, score, words) in
         [(example(language, "lock/solution"), 1.0, ""), ("if if".to_owned(), 0.0, "didn’t start")]

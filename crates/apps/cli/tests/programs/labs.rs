@@ -25,7 +25,7 @@ fn solves(language: Language, lab: &str) {
     for step in steps(lab) {
         project.test(&example(language, &format!("{lab}/solution")), text(&step["id"]), 0);
     }
-    project.write(language.main_file(), &example(language, "probe"));
+    project.write(language.main_file(), example(language, "probe"));
     project.run(&format!("node check -- {}", language.command()), 0);
 }
 
@@ -40,7 +40,7 @@ fn has_the_failures_of_javascript(language: Language) {
         };
         let (project, own) =
             (Project::new(language, lab), steps(lab).into_iter().find(|own| own["id"] == step).expect(step));
-        project.write("bug.js", &plant(ours(&format!("lessons/lab-{lab}/{}", text(&own["solution"]))), "javascript"));
+        project.write("bug.js", plant(ours(&format!("lessons/lab-{lab}/{}", text(&own["solution"]))), "javascript"));
         for printed in [
             project.run(&format!("node test bug.js --lesson lab-{lab} --step {step} --time-limit 3600"), 1),
             project.test(&plant(example(language, &format!("{lab}/solution")), language.id()), step, 1),
@@ -79,7 +79,7 @@ fn rust_solves_the_labs_that_have_a_starter() {
 #[test]
 fn a_library_with_wrong_effects_fails_its_check() {
     let project = Project::new(Python, "lock");
-    project.write("server.py", &edited(&example(Python, "probe"), &[["self.peers", "self.servers"]]));
+    project.write("server.py", edited(&example(Python, "probe"), &[["self.peers", "self.servers"]]));
     assert!(project.run("node check -- python3 server.py", 1).contains("expected {"));
     assert!(project.run("node new lab-lock --language go --out .", 2).contains("already has files"));
 }

@@ -148,7 +148,7 @@ fn no_child_outlives_the_command() {
     let child = "s = socket.socket(socket.AF_UNIX); s.connect('alive'); s.recv(1); os.system('echo oops')";
     project.write(
         "server.py",
-        &format!("import os, socket, time\nif os.fork(): os.wait()\nelse: {child}; time.sleep(60); s.send(b'alive')"),
+        format!("import os, socket, time\nif os.fork(): os.wait()\nelse: {child}; time.sleep(60); s.send(b'alive')"),
     );
     for is_killed in [false, true] {
         let mut command = project.command("node test --contract lock -- python3 server.py");

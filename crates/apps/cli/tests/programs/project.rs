@@ -1,10 +1,10 @@
 //! A learner's project from `quorum node new`.
 
-use std::{fs, path::PathBuf, process::Command};
+use std::{ops::Deref, process::Command};
 
 use quorum_programs::Language;
 
-use crate::ours;
+use crate::{Folder, ours};
 
 /// One of our programs, such as `lock/solution`.
 pub fn example(language: Language, name: &str) -> String {
@@ -20,33 +20,28 @@ pub fn edited(code: &str, edits: &[[&str; 2]]) -> String {
 }
 
 pub struct Project {
-    folder: tempfile::TempDir,
+    folder: Folder,
     language: Language,
     lab: String,
 }
 
+impl Deref for Project {
+    type Target = Folder;
+
+    fn deref(&self) -> &Folder {
+        &self.folder
+    }
+}
+
 impl Project {
     pub fn new(language: Language, lab: &str) -> Self {
-        let project = Self { folder: tempfile::tempdir().expect("a folder"), language, lab: format!("lab-{lab}") };
+        let project = Self { folder: Folder::empty(), language, lab: format!("lab-{lab}") };
         project.run(&format!("node new lab-{lab} --language {} --out .", language.id()), 0);
         project
     }
 
-    pub fn path(&self, name: &str) -> PathBuf {
-        self.folder.path().join(name)
-    }
-
-    pub fn write(&self, name: &str, text: &str) {
-        let file = self.path(name);
-        fs::create_dir_all(file.parent().expect("a folder")).and_then(|()| fs::write(file, text)).expect(name);
-    }
-
-    pub fn read(&self, name: &str) -> String {
-        fs::read_to_string(self.path(name)).expect(name)
-    }
-
     pub fn command(&self, line: &str) -> Command {
-        let mut command = crate::command(&self.folder, line.split_whitespace());
+        let mut command = crate::command(&self.folder.0, line.split_whitespace());
         command.envs([("GOPROXY", "off"), ("CARGO_NET_OFFLINE", "true")]);
         command
     }

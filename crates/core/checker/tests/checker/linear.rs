@@ -60,38 +60,6 @@ fn order_conflict(operations: Vec<Op>) -> OrderConflict {
 }
 
 #[test]
-fn a_read_during_a_write_can_see_the_old_or_the_new_value() {
-    for value in [None, Some("1")] {
-        order(vec![write("a", 0, "1", Some(10)), read("b", 2, 4, value)]);
-    }
-}
-
-#[test]
-fn a_stale_read_is_not_linearizable() {
-    let stale = vec![write("a", 0, "1", Some(1)), write("a", 2, "2", Some(3)), read("b", 4, 5, Some("1"))];
-    assert_eq!(order_conflict(stale), OrderConflict { breaks: 2, longest: vec![0, 1], stuck: vec![2] });
-}
-
-#[test]
-fn a_read_cannot_see_an_older_value_than_an_earlier_read() {
-    let back = vec![write("a", 0, "1", Some(20)), read("b", 1, 2, Some("1")), read("c", 3, 4, None)];
-    assert_eq!(order_conflict(back).breaks, 2);
-}
-
-#[test]
-fn a_split_brain_is_found() {
-    // Two writes were acknowledged, and each reader keeps seeing a different one.
-    let split = vec![
-        write("a", 0, "1", Some(1)),
-        write("b", 0, "2", Some(1)),
-        read("c", 2, 3, Some("1")),
-        read("d", 4, 5, Some("2")),
-        read("c", 6, 7, Some("1")),
-    ];
-    assert_eq!(order_conflict(split).breaks, 3, "no write can have happened between the reads");
-}
-
-#[test]
 fn a_call_that_never_returned_may_have_happened_or_not() {
     let open = |value| vec![write("a", 0, "1", None), read("b", 5, 6, value)];
     assert_eq!(order(open(Some("1"))), [0, 1]);
@@ -406,22 +374,21 @@ fn results_match_a_brute_force_search() {
     for seed in 0..20_000 {
         let history = random_store(seed);
         let (whole, longest) = brute_force(&history);
+        let is_valid = |order: &[usize]| {
+            let mut found = false;
+            every_order(&history, None, &mut Vec::new(), &mut |other| found |= other == order);
+            found
+        };
         match check_one(history.clone()) {
             PartVerdict::Order(order) => {
                 assert!(whole, "seed {seed}: {history:#?}");
-                let mut is_valid_order = false;
-                every_order(&history, None, &mut Vec::new(), &mut |other| is_valid_order |= other == order);
-                assert!(is_valid_order, "seed {seed}: {order:?} isn't a valid order of {history:#?}");
+                assert!(is_valid(&order), "seed {seed}: {order:?} isn't a valid order of {history:#?}");
             }
             PartVerdict::OrderConflict(order_conflict) => {
                 assert!(!whole, "seed {seed}: {history:#?}");
                 assert_eq!(order_conflict.longest.len(), longest, "seed {seed}: {history:#?}");
-                let mut is_valid_order = false;
-                every_order(&history, None, &mut Vec::new(), &mut |other| {
-                    is_valid_order |= other == order_conflict.longest
-                });
                 assert!(
-                    is_valid_order && !order_conflict.stuck.is_empty(),
+                    is_valid(&order_conflict.longest) && !order_conflict.stuck.is_empty(),
                     "seed {seed}: {order_conflict:?} of {history:#?}"
                 );
                 // There's no order up to that return, but there's one up to just before it.
