@@ -106,3 +106,15 @@ fn a_question_can_have_a_later_moment_and_is_kept() {
         page.see(".conditions + .conditions .condition");
     });
 }
+
+#[test]
+fn more_crashed_servers_than_the_limits_allow_need_no_search() {
+    visit("ask-few-crashes", LAPTOP.still(), |page| {
+        open_dialog(page);
+        page.read("[data-search-start]", "It starts from a new cluster");
+        set(page, "predicate", "down-at-least");
+        page.fill("argument-", "2");
+        page.click("[data-action=begin-search]");
+        page.read(".search-form [role=alert]", "That takes 2 servers down at once");
+    });
+}

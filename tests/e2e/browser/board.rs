@@ -18,14 +18,6 @@ pub fn settle(page: &Page) {
     page.see(".game-view:not([data-busy])");
 }
 
-/// In a grid, each tap goes on to the case's next choice.
-fn decide(page: &Page, level: usize, case: usize, choice: u8) {
-    let cell = format!("[data-table='{level}'] [data-case='{case}']");
-    let tap = format!("(one(`${{arg}} [data-pick='{choice}']`) ?? one(`${{arg}} button`))?.click()");
-    let done = format!("!one('[data-busy]') && (one(`${{arg}} [data-value='{choice}']`) != null || ({tap}, false))");
-    page.until(&cell, &done, cell.as_str());
-}
-
 /// Finishes the open step with the fewest presses, and calls `look` after each one.
 pub fn solve(page: &Page, lesson: &Lesson, index: usize, look: impl Fn()) {
     let board = quorum_protocols::boards().into_iter().find(|board| board.id == lesson.scenario.protocol);
@@ -37,8 +29,7 @@ pub fn solve(page: &Page, lesson: &Lesson, index: usize, look: impl Fn()) {
             Press::Attack => "[data-action=attack], [data-action=quiz]".to_owned(),
             Press::Blame(case) => format!("[data-case='{case}'] button"),
             Press::Decide { level, case, choice } => {
-                decide(page, *level, *case, *choice);
-                continue;
+                format!("[data-table='{level}'] [data-case='{case}'] [data-pick='{choice}']")
             }
             Press::Seek(_) => "[data-action=go-on]".to_owned(),
             _ => "[data-action=give-up]".to_owned(),
@@ -119,7 +110,7 @@ fn a_rule_is_written_as_a_table_broken_blamed_and_corrected() {
 
 #[test]
 fn on_a_phone_every_move_is_large_enough_and_the_rules_are_one_tap_away() {
-    const SMALLEST: &str = "Math.min(...all('.move:enabled, .key').flatMap(it => [it.offsetWidth, it.offsetHeight]))";
+    const SMALLEST: &str = "Math.min(...all('.move:enabled, .key').map(it => it.getBoundingClientRect()).flatMap(it => [it.width, it.height].map(Math.round)))";
     visit("board-phone", PHONE.still().dark(), |page| {
         for step in ["two-votes", "three-of-five", "late-bob"] {
             page.go(&format!("{PAXOS}?step={step}"));
@@ -186,8 +177,7 @@ fn a_crash_point_is_chosen_from_a_list_and_a_server_is_placed_on_the_ring() {
 
 /// Plays a game, and looks at each screen.
 fn play_through(screen: Screen, id: &str) {
-    const SMALL: &str =
-        "all('.move:enabled').filter(it => visible(it) && Math.min(it.offsetWidth, it.offsetHeight) < 44).length";
+    const SMALL: &str = "all('.move:enabled').filter(visible).map(it => it.getBoundingClientRect()).filter(it => Math.min(it.width, it.height) < 43.5).length";
     visit(&format!("board-{id}"), screen.still(), |page| {
         page.go(&format!("lessons/{id}/"));
         let game = lesson(id);
@@ -214,6 +204,67 @@ fn every_game_can_be_finished_on_a_phone_and_on_a_laptop() {
         play_through(PHONE.chinese(), &id);
         play_through(LAPTOP.dark(), &id);
     }
+}
+
+/// Looks at each level of these games at its start, with a hint open, and after each press of its solution.
+fn check_reach(screen: Screen, games: impl Iterator<Item = Lesson>) {
+    let faults = std::sync::Mutex::new(std::collections::BTreeSet::new());
+    for game in games {
+        visit("board-reach", screen.still(), |page| {
+            page.go(&format!("lessons/{}/", game.id));
+            for (index, step) in
+                game.steps.iter().take_while(|step| step.level().is_some()).map(|it| it.id()).enumerate()
+            {
+                let look = || {
+                    let found = page.value("rendered().then(outOfReach)", Value::Null);
+                    faults
+                        .lock()
+                        .expect("no look panics")
+                        .extend((found != "").then(|| format!("{}/{step}: {found}", game.id)));
+                };
+                page.see(&format!("[data-step={step}] .game-view:not([data-busy])"));
+                look();
+                page.click("[data-action=hint]");
+                page.see(".advice");
+                look();
+                solve(page, &game, index, look);
+                page.value("one('[data-action=next]').click()", Value::Null);
+            }
+        });
+    }
+    assert_eq!(faults.into_inner().expect("no look panics"), [].into(), "{screen:?}");
+}
+
+#[test]
+#[ignore = "plays every game six times"]
+fn every_move_is_in_reach_on_small_screens_in_both_languages() {
+    let games =
+        || curriculum().lessons().map(lesson).filter(|it| it.is_game() && !it.has_variations()).collect::<Vec<_>>();
+    std::thread::scope(|scope| {
+        for language in ["en-US", "zh-CN"] {
+            scope.spawn(move || {
+                for (width, height) in [(360, 640), (390, 720), (1366, 657)] {
+                    check_reach(Screen { width, height, language, ..LAPTOP }, games().into_iter());
+                }
+            });
+        }
+    });
+}
+
+#[test]
+fn a_button_keeps_its_place_and_a_wait_can_run_to_the_next_expiry() {
+    const PLACE: &str =
+        "JSON.stringify((({ x, width }) => [x, width].map(Math.round))(one(arg).getBoundingClientRect()))";
+    visit("board-places", PHONE.still(), |page| {
+        page.go("lessons/invent-lock/?step=not-your-key");
+        page.read(".budget", "Seconds left");
+        let before = page.value(PLACE, "[data-move='freeze c1']");
+        page.tap("[data-move='freeze c1']");
+        page.see("[data-move='thaw c1']");
+        assert_eq!(page.value(PLACE, "[data-move='thaw c1']"), before);
+        page.tap("[data-action=long-wait]");
+        page.see(".lock-key.free");
+    });
 }
 
 #[test]

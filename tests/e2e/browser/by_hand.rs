@@ -102,6 +102,12 @@ fn a_run_that_cannot_be_stored_says_so_and_can_be_downloaded_and_opened() {
         page.go("#/history");
         page.drop_text("run.json", &file);
         page.see(".by-hand [data-node=n3].down");
+        // The storage works again after a reload, and then a run from a file survives the next one.
+        page.reload();
+        page.drop_text("run.json", &file);
+        page.see(".by-hand [data-node=n3].down");
+        page.reload();
+        page.see(".by-hand [data-node=n3].down");
         page.drop_text("run.json", &file.replace("\"board-run\":1", "\"board-run\":7"));
         page.read("main [role=alert]", "has format 7");
     });
@@ -161,5 +167,23 @@ fn a_run_goes_on_with_the_clock_and_its_captions() {
         page.read(".own-caption", "Oslo falls");
         page.click("[data-main=play]");
         page.read("[data-playing=false] .own-caption", "So does <b>n2</b>");
+    });
+}
+
+#[test]
+fn a_run_that_goes_to_the_clock_and_back_is_the_same_run() {
+    const SHARED: &str = "[one('.by-hand').dataset.at, one('[name=caption]').value, one('.cluster-name').textContent, one('.playfield').textContent, all('.time-slider i').length].join()";
+    visit("by-hand-and-back", LAPTOP.still(), |page| {
+        page.go("#/board/figure-8");
+        page.see(".by-hand [data-node=n1]");
+        let before = page.value(SHARED, Value::Null);
+        page.click("[data-action=with-clock]");
+        page.read(".sandbox [data-node=n1]", "Oslo");
+        page.read(".cluster-name", "Figure 8");
+        page.reload();
+        page.until("all captions", "all('.sandbox .time-slider i').length === 5", Value::Null);
+        page.click("[role=switch][aria-checked=true]");
+        page.see(".by-hand [data-node=n1]");
+        assert_eq!(page.value(SHARED, Value::Null), before);
     });
 }

@@ -236,7 +236,7 @@ fn the_run_that_the_search_finds_can_be_watched() {
         open(page, "fix-the-shop");
         answer(page, "never-again");
         page.see("[data-main=watch]");
-        page.read(".thought", "the computer has found another one");
+        page.read(".thought", "the gremlin has found another one");
         page.see_no("[data-stake].broken");
         press_main(page, "watch");
         page.see(".aim[data-verdict=wrong]");

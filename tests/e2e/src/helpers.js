@@ -136,3 +136,18 @@ window.hurry = () => {
   const request = requestAnimationFrame, start = performance.now();
   window.requestAnimationFrame = callback => request(now => callback(start + 4 * (now - start)));
 };
+
+// The moves, buttons and filled rows of a game that are clipped or covered.
+window.outOfReach = () => {
+  const box = it => it.getBoundingClientRect(), shown = css => [...document.querySelectorAll(css)].filter(it => it.checkVisibility());
+  const overlaps = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 3 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
+  const isInside = (a, b) => a.top >= b.top - 1 && a.bottom <= b.bottom + 1 && a.left >= b.left - 1 && a.right <= b.right + 1;
+  const isInReach = it => {
+    const own = box(it), isOnTop = share => it.contains(document.elementFromPoint(own.x + share * own.width, own.y + own.height / 2));
+    return isInside(own, new DOMRect(0, 0, innerWidth, innerHeight)) && isInside(own, box(it.closest(".playfield") ?? it))
+      && !shown(".bubble span, .alarm, .advice").some(other => !other.contains(it) && overlaps(own, box(other)))
+      && (!it.matches("button") || [0.15, 0.5, 0.85].every(isOnTop));
+  };
+  const things = shown(".move:enabled, .key:enabled, .dock .choice, .dock button.case, .transport button, .cell:not([data-state=Empty]), .thing");
+  return things.filter(it => !isInReach(it)).map(it => it.dataset.move ?? it.dataset.action ?? it.className).join();
+};

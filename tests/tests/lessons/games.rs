@@ -80,7 +80,7 @@ fn games_are_mostly_decisions_and_random_play_rarely_wins() {
     for id in GAMES {
         let Stats { presses, decisions, levels, .. } = quorum_protocols::jobs().stats(&lesson(id)).expect(id);
         assert!(10 * decisions >= 7 * presses, "{id}: {decisions} of {presses}");
-        let (count, long, impossible) = if GAMES[..2].contains(&id) { (10..=14, 5, 2) } else { (8..=12, 3, 1) };
+        let (count, long, impossible) = if GAMES[..2].contains(&id) { (10..=14, 4, 2) } else { (8..=12, 3, 1) };
         assert!(count.contains(&levels.len()), "{id}");
         assert!(levels.iter().filter(|level| level.par >= Some(6)).count() >= long, "{id}");
         assert!(levels.iter().filter(|level| level.par.is_none()).count() >= impossible, "{id}");

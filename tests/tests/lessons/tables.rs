@@ -69,8 +69,8 @@ fn a_learner_breaks_their_own_rule_blames_its_case_and_corrects_it() {
     let blamed = |case| after(&mut reopen("invent-raft", screen.saved.clone()), Press::Blame(case)).saved.writing.stage;
     assert_eq!(Vec::from_iter((0..9).filter(|case| blamed(*case) == Stage::Deciding)), [2]);
 
+    // That also changes the case, because it only has one other choice.
     session.press(Press::Blame(2));
-    decide(&mut session, "invent-raft", "empty-log", RAFTS_VOTE);
     let held = after(&mut session, Press::Attack);
     assert!(matches!(state(&held), (Stage::Held, Verdict::Holds(_), "term-then-length")) && is_gold(&held));
     assert!(held.replay.is_some(), "their attack is shown again, and fails");

@@ -72,6 +72,12 @@ pub struct Frame {
     pub letters: Vec<Letter>,
     /// The level's moves, including those whose budget is used up.
     pub moves: Vec<Offer>,
+    /// The places among a node's buttons that stay empty, so that no other button moves there.
+    pub gaps: Vec<(NodeId, usize)>,
+    /// What's left of each budget that isn't one node's alone.
+    pub budgets: Vec<(Verb, u8)>,
+    /// How often the learner has to wait until something happens. 0 if nothing will, or if they can't.
+    pub quiet_ticks: usize,
     /// The nodes that are down.
     pub down: Vec<NodeId>,
     /// The nodes that are frozen.

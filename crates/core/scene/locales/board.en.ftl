@@ -35,7 +35,22 @@ board-letter = “{ $words }” from { $from } to { $to }
 board-link = the link between { $from } and { $to }
 board-deliver-to = Deliver to { $node }
 board-left = { $count } left
-board-deliveries = Deliveries left: { $count }
+board-marks = A gold cell is final: it must never change. A number in a circle is its round or term.
+board-long-wait = Wait until something happens
+board-skip = Skip to the end
+board-budget = { $verb ->
+        [deliver] Deliveries
+        [drop] Drops
+        [timeout] Timeouts
+        [restart] Restarts
+        [wipe] Wipes
+        [freeze] Freezes
+        [thaw] Wake-ups
+        [cut] Cuts
+        [heal] Repairs
+        [wait] Seconds
+       *[crash] Crashes
+    } left: { $count }
 board-held = Letters wait for “Let go”.
 board-says = { $node }: “{ $words }”
 
@@ -95,7 +110,7 @@ board-winnable = { $count ->
 board-next-move = Try the move that’s glowing.
 board-lost = You could still win until move { $number }.
 board-go-back = Go back there
-board-hopeless = The checker can’t find a way either, even from the start. Make the call.
+board-hopeless = The gremlin can’t find a way either, even from the start. Make the call.
 board-unknown = Unknown: there are too many positions to search from here.
 board-wrong-call = It can be done. That call costs you this level’s gold medal.
 board-point = Right. Which server stops you?
@@ -109,7 +124,7 @@ board-point-down-about = Only one of them knows what you’re missing.
 board-harmless-up = { $node } can’t tell you anything new.
 board-what-if-back = What if { $node } came back?
 board-what-if-about = Then it could be done. Here’s how.
-board-blocker = The checker has tried every way to play this level, and none wins.
+board-blocker = The gremlin has tried every way to play this level, and none wins.
 board-what-if = What if { $node } forgot?
 
 ## Homework, practice and the sandbox
@@ -147,8 +162,7 @@ board-why-not = Why not the other rule?
 board-repeated = Your own attack from level { $number } still works.
 board-found = The gremlin has found an attack.
 board-stuck = Too strict: the gremlin gets it stuck.
-table-decide = Write the rule: tap to decide each case.
-table-open = undecided
+table-decide = Write the rule: decide each case.
 table-case = { $case }: { $choice }
 table-cases-left = Cases left: { $count }
 table-change = Change a case
@@ -158,17 +172,17 @@ table-blame = Broken. Which case let that happen?
 table-stuck = Too strict. Which case is in the way?
 table-point = Tap the case that’s to blame.
 table-tell = Tell me which
-table-innocent = That case isn’t to blame. Which one came up in this run?
-table-for-gold = Gold allows two rules that fail, and no wrong guess.
+table-innocent = Changing that case wouldn’t have stopped this run. Try another.
+table-for-gold = For gold, blame the right case at once, and find a rule within three tries.
 table-at-start = At the start:
-table-guilty = That’s the case. Change your rule.
+table-guilty = That’s the case.
 table-holds = Your rule holds!
 table-odds = { $count ->
     [one] Of { $all } possible tables, only yours holds.
    *[other] Of { $all } possible tables, only { $count } hold.
 }
 table-holds-too = It holds, and it isn’t the usual rule!
-table-in-words = Your table, in words
+table-in-words = Your rule, as part of the protocol
 table-usual-next = The next levels use the usual one:
 table-one-more = Now catch a wrong rule
 table-quiz = Here, one case is decided differently. Which?

@@ -80,7 +80,7 @@ editor-add-reach = Puzzle: another one from this run
 editor-add-turn = Your turn: be one of the nodes
 editor-add-do = Demonstration: a button plays this run
 editor-add-watch = Watch: see what happens next
-editor-add-hunt = Search: the computer finds the bug
+editor-add-hunt = Search: the gremlin finds the bug
 editor-add-write = Code: write a server that passes the tests
 
 ## Fields
@@ -220,9 +220,8 @@ author-no-fix = One fix has to stop the attack, and a search has to break the ot
 
 ## The sandbox by hand, and its list of runs
 
-runs-by-hand = Play by hand
-runs-with-clock = Run with the clock
 runs-on-board = Start a run on the game’s board
+runs-clock = Clock
 runs-other-protocols = Other protocols
 runs-time = Position in the run
 runs-not-kept = This run isn’t saved, because your browser’s storage is full or blocked. To keep it, download it under “Share”.
@@ -243,9 +242,8 @@ level-verbs = Allowed moves, and how many in all
 runs-verbs-about = Choose which moves have buttons on the board.
 runs-verb-timeout = Time out
 runs-verb-of = { $who }: { $action }
-runs-share-about = The link, the embed and the GIF start at your first caption, and tell the story from there.
 level-make = Make a level
-level-make-about = Can this happen? Choose a goal, and the checker searches from the position on the board.
+level-make-about = Can this happen? Choose a goal, and the gremlin searches from the position on the board.
 level-goal = Goal
 level-choose-goal = Choose a goal…
 level-goal-later = And later (a second goal)
@@ -254,12 +252,12 @@ level-goal-pair = { $first } And later: { $later }
 level-add-verb = Allow another move…
 level-verb-off = Remove
 level-verb-any = No limit
-level-searching = The checker is searching…
+level-searching = The gremlin is searching…
 level-make-par = It can be won in { $count ->
         [one] 1 move
        *[other] { $count } moves
     }, which is the level’s par. Random play wins { $percent }% of its games.
-level-make-impossible = It can’t be won: the checker has seen every position ({ $count }). Allow more moves or weaken a rule, or share it as a level that’s impossible. Such a level earns no point.
+level-make-impossible = It can’t be won: the gremlin has seen every position ({ $count }). Allow more moves or weaken a rule, or share it as a level that’s impossible. Such a level earns no point.
 level-make-already = The goal is already true here. Go back to an earlier move, or choose another goal.
 level-make-unknown = The search has stopped at its limit of { $max } positions or a few seconds, without an answer. Remove a move, lower a limit, or start at a later move.
 level-add-solution = Add the winning moves to the run

@@ -71,7 +71,7 @@ pub struct Recording {
     pub marks: Vec<(u32, String)>,
 }
 
-/// A recording as it's read. The sandbox adds captions to its files, and a replay doesn't need those.
+/// A recording as it's read. The sandbox adds captions and the run on the board to its files, and a replay needs neither.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", expecting = "struct Recording")]
 struct RecordingFile {
@@ -91,6 +91,8 @@ struct RecordingFile {
     marks: Vec<(u32, String)>,
     #[serde(default, rename = "captions")]
     _captions: Vec<(u32, String)>,
+    #[serde(default, rename = "board")]
+    _board: serde::de::IgnoredAny,
 }
 
 impl From<RecordingFile> for Recording {

@@ -5,6 +5,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::{NodeRef, hook, use_effect, use_mut_ref};
 
+const ZOOM_PERCENT_MIN: u32 = 46;
+
 type Point = (i32, i32);
 
 /// Where each waiting letter is, by its name.
@@ -17,6 +19,7 @@ pub fn use_motion(board: &NodeRef) {
     use_effect(move || {
         let arrange = move || {
             if let Some(board) = board.cast::<HtmlElement>().map(Board) {
+                board.fit();
                 board.hold_rows();
                 board.lay_cuts();
                 places.replace_with(|before| board.send_letters(before));
@@ -62,6 +65,28 @@ impl Board {
         let Some(seat) = self.node(element, attribute, "") else { return Point::default() };
         let center = self.center(&seat);
         (center.0, center.1 + (y - center.1).signum() * (seat.offset_height() / 2 + 6))
+    }
+
+    /// Gives a game's letters less room, and then draws everything smaller, until nothing is cut off. It only starts
+    /// over if the board changes its size, so that things don't move back and forth.
+    fn fit(&self) {
+        let Some(before) = self.0.get_attribute("data-fitted-to") else { return };
+        let (style, area) = (self.0.style(), self.0.get_bounding_client_rect());
+        let size = format!("{} {}", (area.width() / 4.0) as i32, (area.height() / 4.0) as i32);
+        if size != before {
+            let _unset = (self.0.set_attribute("data-fitted-to", &size), self.0.set_attribute("data-roomy", ""));
+            let _unset = style.remove_property("--zoom");
+        }
+        let overflows =
+            || self.0.scroll_height() > self.0.client_height() + 1 || self.0.scroll_width() > self.0.client_width() + 1;
+        if overflows() {
+            let _unset = self.0.remove_attribute("data-roomy");
+        }
+        let mut percent = style.get_property_value("--zoom").ok().and_then(|it| it.parse().ok()).unwrap_or(100);
+        while percent > ZOOM_PERCENT_MIN && overflows() {
+            percent -= 3;
+            let _unset = style.set_property("--zoom", &percent.to_string());
+        }
     }
 
     /// A row grows with what its nodes hold. It doesn't shrink again, unless the board changes its size.

@@ -63,6 +63,9 @@ impl Seat {
         let Self { node, is_person, mood, expression, is_leader, fault, class, line, badge, verbs, body } = self;
         let portrait = match own_picture(&node.to_string()) {
             Some(picture) => draw_picture(&picture),
+            None if is_person && mood != Mood::Hurt && matches!(fault, Some(Fault::Down | Fault::Frozen)) => {
+                art::person(node, Mood::Waiting)
+            }
             None if is_person => art::person(node, mood),
             None if fault == Some(Fault::Down) => art::server(Expression::Down, false),
             None => art::server(expression, is_leader),

@@ -1,17 +1,42 @@
-//! What the reader has written about moments of a run with a clock. It's stored in the recording, as `captions`.
+//! What the reader has written about moments of a run with a clock. It's stored in the recording, as `captions`,
+//! next to the run on a game's board that it has come from.
 
 use quorum_kernel::CompactSort;
 use quorum_lesson::BoardRun;
-use serde::Deserialize;
+use quorum_scene::Recording;
+use serde::{Deserialize, Serialize};
 
 /// The most captions in a run.
 const CAPTIONS_MAX: usize = 200;
 
 /// Each has the number of events before it. They're sorted by that.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
 pub struct Captions {
-    #[serde(default)]
     captions: Vec<(u32, String)>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub board: Option<Box<OnBoard>>,
+}
+
+/// A recording's run on a game's board, which has its title and its cast.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OnBoard {
+    pub run: BoardRun,
+    /// The number of events after none, one, two… of its moves.
+    events: Vec<u32>,
+    digest: u32,
+}
+
+impl OnBoard {
+    pub fn new(run: BoardRun, events: Vec<u32>, recording: &Recording) -> Self {
+        Self { run, events, digest: digest(recording) }
+    }
+}
+
+/// What has to stay the same for a recording to be the same run on the board.
+fn digest(recording: &Recording) -> u32 {
+    quorum_kernel::digest(&(&recording.scenario.mutant, Vec::from_iter(recording.actions.iter().map(|it| &it.action))))
+        as u32
 }
 
 impl Captions {
@@ -19,17 +44,50 @@ impl Captions {
     pub fn read(recording: &str, events: u32) -> Self {
         let read: Self = serde_json::from_str(&quorum_scene::saved::strict_json(recording)).unwrap_or_default();
         let known = read.captions.into_iter().filter(|(event, _)| *event <= events).take(CAPTIONS_MAX);
-        known.fold(Self::default(), |all, (event, words)| all.with(event, &words))
+        let board =
+            read.board.and_then(|it| Some(Box::new(OnBoard { run: BoardRun::parse(&it.run.write()).ok()?, ..*it })));
+        known.fold(Self { board, ..Self::default() }, |all, (event, words)| all.with(event, &words))
     }
 
     /// The recording with these captions.
     pub fn add_to(&self, recording: String) -> String {
-        match recording.strip_prefix('{').filter(|_| !self.is_empty()) {
+        match recording.strip_prefix('{').filter(|_| *self != Self::default()) {
             Some(rest) => {
-                format!("{{\"captions\":{},{rest}", serde_json::to_string(&self.captions).expect("plain data"))
+                let own = serde_json::to_string(self).expect("plain data");
+                format!("{},{rest}", &own[..own.len() - 1])
             }
             None => recording,
         }
+    }
+
+    pub fn name(&self) -> Option<String> {
+        self.board.as_ref().map(|board| board.run.name.clone())
+    }
+
+    /// The run on the board at the recording's cursor, with these captions. `None` if the recording has left that run.
+    pub fn back_on_board(&self, recording: &Recording) -> Option<BoardRun> {
+        let OnBoard { run, events, .. } = self.board.as_deref().filter(|it| it.digest == digest(recording))?;
+        // Some moves have no events, so the board's own position comes first.
+        let moves_at = |event: u32| match events.get(run.at) {
+            Some(own) if *own == event => Some(run.at),
+            _ => events.iter().position(|after| *after >= event),
+        };
+        let mut captions = std::collections::BTreeMap::<usize, String>::new();
+        for (event, words) in &self.captions {
+            let own = run.captions.keys().copied().find(|at| events.get(*at) == Some(event));
+            // Two captions within one move have no place of their own on the board.
+            captions.insert(own.or(moves_at(*event))?, words.clone()).is_none().then_some(())?;
+        }
+        Some(BoardRun { at: moves_at(recording.cursor())?, captions, ..run.clone() })
+    }
+
+    /// The same for a shorter run, in which the last captions move closer together.
+    pub fn within(mut self, events: u32) -> Self {
+        let count = self.captions.len() as u32;
+        for (nth, (event, _)) in (1..).zip(&mut self.captions) {
+            *event = (*event).min(events.saturating_sub(count - nth));
+        }
+        self
     }
 
     /// The same with another caption for an event. Empty words remove it.
@@ -63,8 +121,6 @@ impl Captions {
 
 #[cfg(test)]
 mod tests {
-    use quorum_scene::Recording;
-
     use super::*;
 
     #[test]
@@ -75,6 +131,7 @@ mod tests {
         let json = captions.add_to(plain.clone());
         assert_eq!((Recording::parse(&json), Captions::read(&json, 7)), (Ok(run), captions.clone()));
         assert_eq!(Vec::from_iter(captions.events()), [2, 7]);
+        assert_eq!(Vec::from_iter(captions.clone().within(2).events()), [1, 2]);
         assert_eq!(Captions::read(&json, 6), captions.before(7));
         assert_eq!(Captions::default().add_to(plain.clone()), plain);
     }

@@ -23,6 +23,10 @@ pub struct KeptRun {
     pub json: String,
 }
 
+fn now() -> u64 {
+    (js_sys::Date::now() / 1_000.0) as u64
+}
+
 impl KeptRun {
     pub fn load(id: &str) -> Option<Self> {
         serde_json::from_str(&storage()?.get_item(&format!("{PREFIX}{id}")).ok()??).ok()
@@ -33,6 +37,20 @@ impl KeptRun {
         crate::platform::browser::keep_storage();
         let save = || storage()?.set_item(&format!("{PREFIX}{id}"), &serde_json::to_string(self).ok()?).ok();
         save().is_some()
+    }
+
+    /// Keeps a run from a file, unless the list has it already. Returns its ID, or `None` if the browser refuses.
+    pub fn keep_file(json: &str) -> Option<String> {
+        let file: serde_json::Value = serde_json::from_str(json).ok()?;
+        let names = [&file["name"], &file["board"]["run"]["name"], &file["scenario"]["protocol"]];
+        let name =
+            names.into_iter().find_map(|name| name.as_str())?.chars().take(quorum_lesson::BoardRun::TEXT_MAX).collect();
+        let (id, run) = (format!("{:08x}", random()), Self { name, changed: now(), json: json.to_owned() });
+        Self::all()
+            .into_iter()
+            .find(|(_, run)| run.json == json)
+            .map(|(id, _)| id)
+            .or_else(|| run.save(&id).then_some(id))
     }
 
     pub fn delete(id: &str) {
@@ -88,7 +106,7 @@ impl RunKeeper {
         let id = self.id.borrow().clone().filter(|_| own.is_some());
         let (is_new, id) = (id.is_none(), id.unwrap_or_else(|| format!("{:08x}", random())));
         let name = own.filter(|_| !renames).map_or(name, |run| run.name);
-        let run = KeptRun { name, changed: (js_sys::Date::now() / 1_000.0) as u64, json };
+        let run = KeptRun { name, changed: now(), json };
         if !run.save(&id) {
             return false;
         }

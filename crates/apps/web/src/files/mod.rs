@@ -13,14 +13,14 @@ mod terms;
 mod track;
 mod work;
 
-pub use captions::Captions;
+pub use captions::{Captions, OnBoard};
 pub use drafts::{delete_draft, draft_ids, load_draft, save_draft};
 pub use glossary::{fetch_glossary, use_glossary};
 pub use kept_runs::{KeptRun, RunKeeper};
 pub use lesson_files::{
     LessonFiles, LessonOrigin, attempt_prefix, fetch_curriculum, use_lesson_files, use_lessons_after,
 };
-pub use names::{button_name, own_picture, pressed_button, stake_name, use_names};
+pub use names::{button_name, own_picture, pressed_button, stake_name, use_names, use_names_of};
 pub use opened_files::{OpenedFiles, RosterFile};
 pub use progress::{
     DeletedProgress, EarlierProgress, earlier_progress, export_progress, forget_progress, import_progress,

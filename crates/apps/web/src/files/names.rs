@@ -21,10 +21,16 @@ fn button_key(id: &str) -> String {
 /// Uses the names and pictures of this step for as long as the component exists.
 #[hook]
 pub fn use_names(files: &LessonFiles, step: Option<String>) {
-    let pictures = files.lesson.pictures.iter().map(|(id, picture)| (picture_key(id), picture.clone()));
-    let pictures: Vec<_> = pictures.collect();
-    set_names(&use_memo((files.prose.clone(), step), |(prose, step)| {
-        let mut names = prose.names_in(step.as_deref().unwrap_or_default());
+    use_names_of(Some(files), step);
+}
+
+/// The same for a lesson that may be missing.
+#[hook]
+pub fn use_names_of(files: Option<&LessonFiles>, step: Option<String>) {
+    set_names(&use_memo((files.map(|files| files.prose.clone()), step), |(_, step)| {
+        let Some(files) = files else { return Default::default() };
+        let pictures = files.lesson.pictures.iter().map(|(id, picture)| (picture_key(id), picture.clone()));
+        let mut names = files.prose.names_in(step.as_deref().unwrap_or_default());
         // A stake often has the ID of the key that it shows, but its name is a title that fits in no sentence.
         let stakes = || {
             files.lesson.steps.iter().flat_map(|step| step.frame.stakes.iter().flatten()).chain(&files.lesson.stakes)

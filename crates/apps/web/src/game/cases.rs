@@ -79,7 +79,6 @@ impl<'a> Cases<'a> {
         }
     }
 
-    /// A row shows all of its choices. A grid has no room for that, so a tap goes on to the next one.
     fn case(&self, case: usize, tap: Tap<'_>) -> Html {
         let (RuleTable { rows, columns, choices, .. }, chosen) = (self.table, self.choices[case]);
         let words =
@@ -92,24 +91,16 @@ impl<'a> Cases<'a> {
                 if let Press::Decide { choice, .. } = press { Some(choice.to_string()) } else { None },
                 self.innocent.contains(&case),
             );
-            let is_one_of_several = columns.is_empty() && pick.is_some();
-            let label = t!(
-                "table-case",
-                case = place.join(", "),
-                choice = shown.map_or_else(|| t!("table-open"), |_| words(shown))
-            );
+            let label = t!("table-case", case = place.join(", "), choice = words(shown));
             html! {
-                <button class="case" data-value={shown.filter(|_| shown == chosen).map(|it| it.to_string())} data-pick={pick} aria-label={label}
-                    aria-pressed={is_one_of_several.then(|| (shown == chosen).to_string())} disabled={is_innocent}
+                <button class="case" data-value={shown.filter(|_| shown == chosen).map(|it| it.to_string())} data-pick={pick.clone()} aria-label={label}
+                    aria-pressed={pick.is_some().then(|| (shown == chosen).to_string())} disabled={is_innocent}
                     onclick={to.reform(move |_| press.clone())}>{ words(shown) }</button>
             }
         };
         let decide = |choice: u8| Press::Decide { level: self.level, case, choice };
         let content = match tap {
-            Tap::Decides(to) if columns.is_empty() => {
-                (0..choices.len() as u8).map(|it| button(Some(it), decide(it), to)).collect()
-            }
-            Tap::Decides(to) => button(chosen, decide(chosen.map_or(0, |it| (it + 1) % choices.len() as u8)), to),
+            Tap::Decides(to) => (0..choices.len() as u8).map(|it| button(Some(it), decide(it), to)).collect(),
             Tap::Blames(to) => button(chosen, Press::Blame(case), to),
             Tap::Nothing => {
                 html! { <span class="case" data-value={chosen.map(|it| it.to_string())}>{ for chosen.map(|_| words(chosen)) }</span> }

@@ -187,7 +187,7 @@ impl Dock<'_> {
         html! {
             <div class="repair">
                 <h2>{ t!("board-repair") }</h2>
-                <p>{ sentence(self.words.sheet(), rule, None) }</p>
+                <p>{ sentence(self.words.sheet(), rule, current.filter(|_| report.and_then(survival).is_some())) }</p>
                 <div class="choices">{ for self.words.shuffled(options.iter().map(|(id, _)| id)).into_iter().map(option) }</div>
                 { for report.and_then(survival) }
             </div>

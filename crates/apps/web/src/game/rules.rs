@@ -49,7 +49,9 @@ pub fn rule_list(words: Words<'_>) -> Html {
             </li>
         }
     };
-    html! { <ul class="rule-list">{ for words.screen.rules.iter().map(item) }</ul> }
+    let mut cells = words.screen.frames.last().into_iter().flat_map(|it| &it.table.columns).flat_map(|it| &it.cells);
+    let has_marks = cells.any(|cell| cell.is_final && cell.token.as_ref().is_some_and(|token| token.era.is_some()));
+    html! { <ul class="rule-list"><>{ for words.screen.rules.iter().map(item) }</><>if has_marks { <li class="marks">{ t!("board-marks") }</li> }</></ul> }
 }
 
 /// A button for an option or an answer. `result` says whether it has held, once it was tried.

@@ -12,6 +12,7 @@ mod medal;
 mod modal;
 mod offline;
 pub mod runs;
+pub mod sandbox;
 mod single_click;
 mod styled;
 mod time_slider;

@@ -45,10 +45,11 @@ pub fn RunsDialog(RunsDialogProps { on_close }: &RunsDialogProps) -> Html {
     let link = |route: Route, content: Html| html! { <a href={route.href()} onclick={on_close.reform(|_| ())}>{ content }</a> };
     let row = |(id, run): (String, KeptRun)| {
         let entry = Rc::new((id.clone(), run.clone()));
-        let (renamed, exported, deleted) = (entry.clone(), entry.clone(), deleted.clone());
+        let (renamed, exported, deleted, redraw) = (entry.clone(), entry.clone(), deleted.clone(), redraw.clone());
         let rename = move |event: Event| {
             let name = event.target_unchecked_into::<HtmlInputElement>().value();
             KeptRun { name, ..renamed.1.clone() }.save(&renamed.0);
+            redraw.force_update();
         };
         let delete = move |_| {
             KeptRun::delete(&entry.0);

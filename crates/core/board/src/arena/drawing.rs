@@ -17,10 +17,19 @@ use crate::{
 /// How many of its remarks in one frame a node gets to say. They're the last ones.
 const REMARKS_MAX: usize = 2;
 
+/// How far the board looks ahead for the next expiry.
+const QUIET_TICKS_MAX: usize = 8;
+
 pub fn frames<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> Vec<Frame> {
     let mut frames: Vec<_> = journal.beats.iter().map(|beat| frame(beat, position, journal)).collect();
     let last = frames.last_mut().expect("a move has a beat");
-    for offer in moves::list(position, terms).iter().map(|one| offer(one, position, journal, terms)) {
+    let mut all = moves::list(position, terms);
+    quorum_kernel::CompactSort::compact_sort_by_key(&mut all[..], |one| one.permit.map(|permit| slot(permit, terms)));
+    last.gaps = position.seats().flat_map(|seat| gaps(seat, &all, position, terms)).collect();
+    let shared = terms.permits.iter().enumerate().filter(|(_, it)| it.seat.is_none() && it.verb != Verb::LetGo);
+    last.budgets = shared.filter_map(|(index, permit)| Some((permit.verb, position.left(index, terms)?))).collect();
+    last.quiet_ticks = quiet_ticks(position, journal, terms);
+    for offer in all.iter().map(|one| offer(one, position, journal, terms)) {
         // Verbs such as `crash` and `crash n3` can offer the same move, and it only needs one button.
         match last.moves.iter_mut().find(|other| other.label == offer.label) {
             Some(other) if !other.is_possible => *other = offer,
@@ -39,9 +48,60 @@ pub fn frames<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms: 
     if let [.., before, last] = &mut frames[..]
         && last.remarks.is_empty()
     {
-        last.remarks.clone_from(&before.remarks);
+        last.remarks.extend(before.remarks.iter().filter(|it| it.is_refusal && !last.down.contains(&it.node)).cloned());
     }
     frames
+}
+
+/// A permit's place among the buttons. A repair takes that of its fault.
+fn slot<P: Playable>(index: usize, terms: &Terms<P>) -> (usize, usize) {
+    match terms.permits[index].verb {
+        Verb::Request => (0, index),
+        Verb::Restart => (Verb::Crash as usize, 0),
+        Verb::Thaw => (Verb::Freeze as usize, 0),
+        verb => (verb as usize, 0),
+    }
+}
+
+/// Where a node would have more buttons at another moment of the level.
+fn gaps<P: Playable>(seat: NodeId, all: &[Move<P>], position: &Position<P>, terms: &Terms<P>) -> Vec<(NodeId, usize)> {
+    let is_own = |one: &&Move<P>| place(one, position, None) == Place::Node(seat);
+    let mut slots = Vec::from_iter(all.iter().filter(is_own).filter_map(|one| Some((slot(one.permit?, terms), false))));
+    // The sandbox has no goal, and too many verbs to keep room for each.
+    let has_buttons = !slots.is_empty() && !terms.goal.is_empty();
+    for (index, permit) in terms.permits.iter().enumerate().filter(|_| has_buttons) {
+        let is_named = permit.seat == Some(seat);
+        let width = match (permit.verb, &permit.request) {
+            (Verb::Request, Some(request)) if is_named && P::request_on(request).is_none() => {
+                P::takers(&position.world, seat).len().max(1)
+            }
+            (Verb::Crash | Verb::Wipe | Verb::Timeout, _) => {
+                usize::from(is_named || permit.seat.is_none() && !seat.is_client())
+            }
+            (Verb::Freeze, _) => usize::from(is_named || permit.seat.is_none() && seat.is_client()),
+            _ => 0,
+        };
+        if slots.iter().all(|(other, _)| *other != slot(index, terms)) {
+            slots.extend(core::iter::repeat_n((slot(index, terms), true), width));
+        }
+    }
+    quorum_kernel::CompactSort::compact_sort_by_key(&mut slots[..], |(slot, _)| *slot);
+    slots.iter().enumerate().filter(|(_, (_, is_gap))| *is_gap).map(|(at, _)| (seat, at)).collect()
+}
+
+fn quiet_ticks<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> usize {
+    let wait = |position: &Position<P>| moves::possible(position, terms).into_iter().find(|it| it.verb == Verb::Wait);
+    let mut next = wait(position).map(|one| (one, position.clone(), journal.clone()));
+    for count in 1..=QUIET_TICKS_MAX {
+        let Some((one, mut position, mut journal)) = next else { return count - 1 };
+        journal.begin(None);
+        position.play(&one, terms, Some(&mut journal));
+        if !journal.beat().remarks.is_empty() || !journal.beat().arrived.is_empty() {
+            return count;
+        }
+        next = wait(&position).map(|one| (one, position, journal));
+    }
+    0
 }
 
 fn frame<P: Playable>(beat: &Beat<P>, position: &Position<P>, journal: &Journal<P>) -> Frame {
@@ -62,6 +122,9 @@ fn frame<P: Playable>(beat: &Beat<P>, position: &Position<P>, journal: &Journal<
         table: P::table(world, &journal.events[..events]),
         letters: letters.iter().filter(|mail| !mail.travels_alone).map(letter).collect(),
         moves: Vec::new(),
+        gaps: Vec::new(),
+        budgets: Vec::new(),
+        quiet_ticks: 0,
         down: seats_with(|status| status == Status::Down),
         frozen: seats_with(|status| matches!(status, Status::Paused { .. })),
         cuts: world.members().pairs().into_iter().filter(|(a, b)| a < b && world.is_cut(*a, *b)).collect(),
@@ -84,17 +147,21 @@ fn last_remarks<P: Playable>(all: &[Remark], world: &World<P>) -> Vec<Remark> {
     kept
 }
 
-fn offer<P: Playable>(one: &Move<P>, position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> Offer {
-    let world = &position.world;
-    let place = match &one.deed {
-        Deed::OnLetter(index) | Deed::DuringLetter(index, _) => {
-            Place::Letter(moves::letter_name(&position.letters[*index], position, journal))
-        }
+/// Without a journal, a letter has no name.
+fn place<P: Playable>(one: &Move<P>, position: &Position<P>, journal: Option<&Journal<P>>) -> Place {
+    match &one.deed {
+        Deed::OnLetter(index) | Deed::DuringLetter(index, _) => Place::Letter(
+            journal.map(|it| moves::letter_name(&position.letters[*index], position, it)).unwrap_or_default(),
+        ),
         Deed::Request { request, .. } if let Some((server, _)) = P::request_on(request) => Place::Node(server),
-        Deed::OnNode(node) | Deed::Request { client: node, .. } => Place::Node(seat_of(world, *node)),
+        Deed::OnNode(node) | Deed::Request { client: node, .. } => Place::Node(seat_of(&position.world, *node)),
         Deed::OnLink(a, b) => Place::Link(*a, *b),
         Deed::OnNetwork => Place::Network,
-    };
+    }
+}
+
+fn offer<P: Playable>(one: &Move<P>, position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> Offer {
+    let (world, place) = (&position.world, place(one, position, Some(journal)));
     let words = match &one.deed {
         Deed::Request { request, server, .. } => P::request_words(request, *server),
         Deed::OnNode(node) if one.verb == Verb::Timeout => P::timeout_words(world, *node),

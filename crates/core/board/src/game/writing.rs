@@ -163,6 +163,13 @@ impl Session {
         if correction.is_none() && !guilty.is_empty() {
             return self.note_answer(false);
         }
+        // With two choices, the other one is all that's left to try.
+        let has_two_choices = self.game.table(self.open.index).is_some_and(|(_, table)| table.choices.len() == 2);
+        if let Some(cases) = self.open.saved.tables.get_mut(&self.open.index)
+            && let Some((case, choice)) = correction.filter(|_| has_two_choices && writing.stage == Stage::Blaming)
+        {
+            cases[*case] = Some(*choice);
+        }
         let next = if writing.stage == Stage::Quiz { Stage::Passed } else { Stage::Deciding };
         self.go_to(next);
         let turn = correction.and_then(|correction| self.with_refutation(|it| it.turning_point(*correction)));

@@ -69,7 +69,7 @@ fn steps(letter: &Letter, thing: &str, crash_points: &[&Offer], moves: &Moves<'_
             <button class={classes!("move", is_hinted.then_some("hinted"))} data-verb="interrupt" popovertarget={id.clone()}
                 aria-label={description.clone()} title={description} disabled={crash_points.iter().all(|offer| !offer.is_possible)}>
                 { draw_icon("bolt") }{ t!("board-verb-crash") }
-                if let Some(left) = crash_points.iter().find_map(|offer| offer.left) { <small data-left={left.to_string()} /> }
+                if let Some(left) = crash_points.iter().find_map(|offer| offer.left).filter(|_| !moves.is_shared(Verb::Interrupt)) { <small data-left={left.to_string()} /> }
             </button>
             <div {id} class="crash-points" popover="auto">
                 <h2>{ t!("board-steps", node = letter.to) }</h2>

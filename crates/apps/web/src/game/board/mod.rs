@@ -56,7 +56,7 @@ pub struct BoardProps {
 pub fn Board(BoardProps { screen, press, on_settled, has_details }: &BoardProps) -> Html {
     use_translation();
     let board = use_node_ref();
-    let index = use_frame_index(screen);
+    let (index, settle) = use_frame_index(screen);
     let is_settled = index + 1 >= screen.frames.len();
     let on_settled = on_settled.clone();
     use_effect_with(is_settled, move |is_settled| on_settled.emit(*is_settled));
@@ -75,18 +75,20 @@ pub fn Board(BoardProps { screen, press, on_settled, has_details }: &BoardProps)
     let moves = Moves { frame, hinted, suspects: &suspects, blocker, press, is_twin: false, has_details: *has_details };
     let is_gremlins =
         screen.replay.is_some() && matches!(screen.task, Task::Repair { .. } | Task::Write { .. } | Task::Sheet { .. });
-    let deliveries = frame.moves.iter().find(|offer| offer.verb == Verb::Deliver).and_then(|offer| offer.left);
     let has = |verb| frame.moves.iter().any(|offer| offer.verb == verb);
     let are_held = has(Verb::LetGo) && !has(Verb::Deliver) && !frame.letters.is_empty();
-    let limit =
-        deliveries.map(|count| t!("board-deliveries", count = count)).or_else(|| are_held.then(|| t!("board-held")));
+    let (end, skipping) = (screen.replay.as_ref().filter(|it| it.at < it.of).map(|it| it.of), seek.clone());
+    let can_skip = (end.is_some() || !is_settled) && !matches!(screen.task, Task::Tour { .. });
+    let on_skip = move |_| end.map_or_else(|| settle.emit(()), |end| skipping.emit(end));
     let footer = html! {
         <div class="footer">
             <>if is_gremlins { { art::gremlin(false) } }</>
             <p role="status">{ narration(frame) }</p>
-            <>{ for limit.map(|words| html! { <b class="budget">{ words }</b> }) }</>
+            <div class="budget"><>{ moves.budgets() }</><>if are_held { <b>{ t!("board-held") }</b> }</></div>
+            <>if can_skip { <div class="transport"><button data-action="skip" aria-label={t!("board-skip")} title={t!("board-skip")} onclick={on_skip}>{ draw_icon("last") }</button></div> }</>
             <>{ for screen.replay.as_ref().map(|replay| transport(replay, &seek)) }</>
             { moves.buttons(&Place::Network, &t!("board-label")) }
+            <>if has(Verb::Wait) { { moves.long_wait() } }</>
         </div>
     };
     draw(&board, &moves, *has_details || matches!(screen.task, Task::Tour { .. }), footer)
@@ -128,7 +130,7 @@ fn draw(board: &NodeRef, moves: &Moves<'_>, is_formal: bool, footer: Html) -> Ht
         ),
     };
     html! {
-        <section ref={board} {class} style={size(table)} data-rows={table.rows.len().to_string()} data-columns={table.columns.len().to_string()} aria-label={t!("board-label")}>
+        <section ref={board} {class} data-fitted-to="" data-rows={table.rows.len().to_string()} data-columns={table.columns.len().to_string()} aria-label={t!("board-label")} style={size(table)}>
             <>{ content }</>
             <>{ footer }</>
             { envelope::trips(trips.iter().map(|letter| letters::envelope(letter, is_formal))) }
@@ -216,9 +218,9 @@ fn prefers_stillness() -> bool {
     browser::matches_media("(prefers-reduced-motion: reduce)")
 }
 
-/// Which of the screen's frames is on the board. It goes through them once.
+/// Which of the screen's frames is on the board. It goes through them once, and the callback skips to the last one.
 #[hook]
-fn use_frame_index(screen: &Rc<Screen>) -> usize {
+fn use_frame_index(screen: &Rc<Screen>) -> (usize, Callback<()>) {
     let reached = use_state(|| (screen.clone(), screen.frames.len()));
     let last = screen.frames.len().saturating_sub(1);
     let index = match () {
@@ -226,6 +228,7 @@ fn use_frame_index(screen: &Rc<Screen>) -> usize {
         () if reached.0.frames == screen.frames => reached.1.min(last),
         () => 0,
     };
+    let (setter, own) = (reached.setter(), screen.clone());
     use_effect_with((screen.clone(), index), move |(screen, index)| {
         let (screen, index) = (screen.clone(), *index);
         if index == last {
@@ -234,7 +237,7 @@ fn use_frame_index(screen: &Rc<Screen>) -> usize {
         let timer = (index < last).then(|| Timeout::new(FRAME_MS, move || reached.set((screen, index + 1))));
         move || drop(timer)
     });
-    index
+    (index, Callback::from(move |()| setter.set((own.clone(), last))))
 }
 
 /// Plays a run that's shown, until the learner steps through it themselves. Returns the callback for that.

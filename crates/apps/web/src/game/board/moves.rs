@@ -45,15 +45,43 @@ impl Moves<'_> {
         if self.is_twin {
             return Html::default();
         }
+        let mut buttons =
+            Vec::from_iter(self.at(&Place::Node(node)).map(|offer| self.button(offer, &name(&node), None)));
+        for (_, at) in self.frame.gaps.iter().filter(|(own, _)| *own == node) {
+            buttons.insert(buttons.len().min(*at), html! { <span key={*at} class="move gap" /> });
+        }
         html! {
             <>
-                { self.buttons(&Place::Node(node), &name(&node)) }
+                <>{ for buttons }</>
                 if self.suspects.contains(&node) {
                     <button class="move suspect" data-point={node.to_string()} onclick={self.press.reform(move |_| Press::Point(node))}>
                         { t!("board-point-here", node = node) }
                     </button>
                 }
             </>
+        }
+    }
+
+    pub fn is_shared(&self, verb: Verb) -> bool {
+        self.frame.budgets.iter().any(|(own, _)| *own == verb)
+    }
+
+    /// The budgets that all nodes or letters share.
+    pub fn budgets(&self) -> Html {
+        let budget = |(verb, left): &(Verb, u8)| {
+            html! { <b data-left={left.to_string()}>{ draw_icon(icon(*verb)) }{ t!("board-budget", verb = verb.word(), count = u32::from(*left)) }</b> }
+        };
+        self.frame.budgets.iter().map(budget).collect()
+    }
+
+    /// The button that waits until something happens.
+    pub fn long_wait(&self) -> Html {
+        let (ticks, press) = (self.frame.quiet_ticks, self.press.clone());
+        let wait =
+            Callback::from(move |()| (0..ticks).for_each(|_| press.emit(Press::Move(Verb::Wait.word().to_owned()))));
+        html! {
+            <button class="move" data-action="long-wait" aria-label={t!("board-long-wait")} title={t!("board-long-wait")} disabled={ticks == 0}
+                onclick={on_single_click(wait)}>{ draw_icon("last") }</button>
         }
     }
 
@@ -73,7 +101,7 @@ impl Moves<'_> {
                     { content }
                 } else {
                     { draw_icon(icon(offer.verb)) }<span>{ words }</span>
-                    if let Some(left) = left { <small data-left={left.to_string()} /> }
+                    if let Some(left) = left.filter(|_| !self.is_shared(offer.verb)) { <small data-left={left.to_string()} /> }
                 }
             </button>
         }

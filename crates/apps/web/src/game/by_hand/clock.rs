@@ -7,20 +7,23 @@ use quorum_scene::Recording;
 
 use super::state::OpenRun;
 use crate::{
-    files::Captions,
+    files::{Captions, OnBoard},
     game::BoardProgram,
-    platform::{pack, route::Route},
+    platform::{pack, query::Query, route::Route},
 };
 
-/// The link to the run up to the position that's shown, with its captions.
-pub async fn link(open: &OpenRun) -> Result<Route, Text> {
-    let program = BoardProgram::start(&open.files.lesson.scenario.protocol).await?;
-    let mut captions = Captions::default();
-    for (at, words) in open.run.captions.range(..=open.run.at) {
-        captions = captions.with(record(&program, open, *at).await?.events, words);
+/// The link to the whole run, at the position that's shown.
+pub async fn link(open: &OpenRun) -> Result<String, Text> {
+    let (run, program) = (&open.run, BoardProgram::start(&open.files.lesson.scenario.protocol).await?);
+    let (mut captions, mut events) = (Captions::default(), Vec::new());
+    for at in 0..=run.moves.len() {
+        events.push(record(&program, open, at).await?.events);
+        captions = run.captions.get(&at).into_iter().fold(captions, |all, words| all.with(events[at], words));
     }
-    let json = serde_json::to_string(&record(&program, open, open.run.at).await?).expect("plain data");
-    Ok(Route::shared(None, &pack(&captions.add_to(json)).await?))
+    let (recording, event) = (record(&program, open, run.moves.len()).await?, Some(events[run.at]));
+    captions.board = Some(Box::new(OnBoard::new((**run).clone(), events, &recording)));
+    let json = captions.add_to(serde_json::to_string(&recording).expect("plain data"));
+    Ok(Route::shared(None, &pack(&json).await?).href() + &Query { event, ..Query::default() }.suffix())
 }
 
 async fn record(program: &BoardProgram, open: &OpenRun, at: usize) -> Result<Recording, Text> {

@@ -14,15 +14,15 @@ use crate::{
     game::BoardProgram,
     platform::{
         Loaded, pack,
-        query::{Layout, Query},
         route::Route,
         site::{self, Film},
         use_task,
     },
     t,
     widgets::{
-        CopyField, Modal, draw_icon, embed_code, link_field,
+        draw_icon,
         runs::{export, file_name},
+        sandbox::{share_dialog, share_ways},
         when_loaded,
     },
 };
@@ -51,17 +51,7 @@ pub fn ShareRun(ShareRunProps { open, on_frame, on_close }: &ShareRunProps) -> H
     crate::platform::use_translation();
     let json = BoardRun { at: beginning(&open.run), ..(*open.run).clone() }.write();
     let packed = json.clone();
-    let link = use_task((), async move { Ok(Route::shared(None, &pack(&packed).await?).href()) });
-    let links = |link: &String| {
-        let embedded = link.clone() + &Query { layout: Layout::EmbedRun, ..Query::default() }.suffix();
-        html! {
-            <>
-                { link_field("link", t!("share-link"), link.clone()) }
-                <CopyField name="embed-run" label={t!("share-embed")} text={embed_code(&embedded, &open.run.name)} />
-                <p><a class="preview" href={embedded} target="_blank">{ t!("share-preview") }</a></p>
-            </>
-        }
-    };
+    let link = use_task((), async move { Ok(pack(&packed).await.map(|run| Route::shared(None, &run).href())) });
     // The number makes each press a new task.
     let wanted = use_state(|| None::<(&'static str, u32)>);
     let (format, own, board) = (wanted.map(|(format, _)| format), open.clone(), on_frame.clone());
@@ -80,20 +70,12 @@ pub fn ShareRun(ShareRunProps { open, on_frame, on_close }: &ShareRunProps) -> H
         _ => String::new(),
     };
     let name = open.run.name.clone();
-    html! {
-        <Modal title={t!("share-title")} on_close={on_close.clone()}>
-            <div class="share">
-                <p>{ t!("runs-share-about") }</p>
-                { when_loaded(&link, t!("share-saving"), links) }
-                <p class="line">
-                    { button("png", t!("share-png")) }
-                    { button("gif", t!("share-gif")) }
-                    <button class="btn" data-action="download" onclick={move |_| export(&name, &json)}>{ draw_icon("download") }{ t!("share-download") }</button>
-                    <span role="status">{ status }</span>
-                </p>
-            </div>
-        </Modal>
-    }
+    let pictures = html! { <p class="line">{ button("png", t!("share-png")) }{ button("gif", t!("share-gif")) }<span role="status">{ status }</span></p> };
+    let download = Callback::from(move |()| export(&name, &json));
+    let ways = |link: &Result<String, Text>| {
+        share_ways(&open.run.name, link.clone().map(|run| (run, Html::default())), Some(pictures), download)
+    };
+    share_dialog(when_loaded(&link, t!("share-saving"), ways), on_close)
 }
 
 /// The board while it shows other frames. It goes back to the run when this is dropped, even if the dialog closes first.

@@ -11,7 +11,7 @@ use super::{
     state::{LATEST, Opening, Outcome, latest},
 };
 use crate::{
-    files::{OpenedFiles, import_progress},
+    files::{KeptRun, OpenedFiles, import_progress},
     platform::{browser::GivenFile, files_worker::convert_encodings, route::Route, site},
     timed::recorded_step,
 };
@@ -58,6 +58,7 @@ pub async fn open_files(Opening { opened, outcome, is_grading }: Opening, mut fi
 fn add(mut opened: OpenedFiles, content: FileContent) -> (OpenedFiles, Route) {
     opened.count += 1;
     let route = match content {
+        FileContent::Run { lesson: None, json } if let Some(id) = KeptRun::keep_file(&json) => Route::Kept(id),
         FileContent::Run { lesson, json } => {
             let route = lesson.map_or(Route::Sandbox(None), Route::Lesson);
             opened.recorded_step = recorded_step(&json);

@@ -12,7 +12,7 @@ use crate::{
     },
     t,
     timed::run::{Session, controls::is_routine, playback::Clip},
-    widgets::draw_icon,
+    widgets::{draw_icon, runs::file_name},
 };
 
 /// An animation shows at most this many events, and only looks for them among the last ones.
@@ -66,7 +66,8 @@ pub fn PictureButtons(PictureButtonsProps { session, clip }: &PictureButtonsProp
 
 async fn save(session: &Session, format: &str, clip: Clip) -> Option<()> {
     let scene = session.scene()?;
-    let name = format!("quorum-{}.{format}", scene.lesson.as_ref().map_or(&scene.protocol, |lesson| &lesson.id));
+    let id = scene.lesson.as_ref().map_or(&scene.protocol, |lesson| &lesson.id);
+    let name = file_name(&session.state.captions.name().unwrap_or_else(|| format!("quorum-{id}")), format);
     if format != "gif" {
         return JsFuture::from(site::save_stage(&name, format)).await.ok().map(drop);
     }
@@ -93,7 +94,9 @@ async fn record(session: &Session, film: &Film, Clip { from, to }: Clip) -> Opti
     for event in (from..end).filter(|event| *event >= searched || has_caption(*event)) {
         let scene = session.peek(Command::Seek { event }).await?;
         let is_news = event == from || has_caption(event) || scene.caption.rests && !scene.caption.continues_beat;
+        // Moves by hand share one time, and seeking to that would show the last of them.
         let halfway = scene.clock.next_us.filter(|_| has_letters(&scene)).map(|next| scene.clock.now_us.midpoint(next));
+        let halfway = halfway.filter(|halfway| *halfway > scene.clock.now_us);
         if is_news || halfway.is_some() {
             events.push((event, is_news, halfway));
         }

@@ -2,22 +2,27 @@
 
 use quorum_kernel::Text;
 use quorum_protocol_list::board_of;
-use quorum_scene::{Command, i18n::say};
+use quorum_scene::{Command, Recording, Scene, i18n::say};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use super::{super::screen::details_button, warm_up::start_over};
 use crate::{
     lesson::{ScreenMenu, home_link, menu_item},
     platform::{
+        pack,
         query::{Layout, use_query},
         route::Route,
+        site,
     },
     t,
     timed::run::{
         Session,
         state::{AppAction, Dialog, Tab},
     },
-    widgets::{departed, draw_icon},
+    widgets::{
+        departed,
+        sandbox::{embedded_bar, run_tools, tool},
+    },
 };
 
 #[derive(Properties, PartialEq)]
@@ -33,22 +38,9 @@ pub struct SandboxBarProps {
 pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &SandboxBarProps) -> Html {
     crate::platform::use_translation();
     let (layout, scene, dismissed) = (use_query().layout, session.scene(), use_state_eq(|| None::<Text>));
-    let title = scene.as_ref().map_or_else(
-        || t!("sandbox"),
-        |scene| match scene.mutant {
-            Some(_) => t!("sandbox-with-bug", protocol = scene.title.clone()),
-            None => say(&scene.title),
-        },
-    );
+    let title = scene.as_ref().map_or_else(|| t!("sandbox"), |scene| title(session, scene));
     if layout.is_embedded() {
-        let address = gloo::utils::window().location().href().unwrap_or_default();
-        let exit = address.rsplit_once('?').map_or(address.as_str(), |(run, _)| run).to_owned();
-        return html! {
-            <header class="lesson-bar">
-                <b>{ title }</b><span class="push" />
-                <a class="btn small" data-action="exit" href={exit} target="_blank">{ t!("embed-exit") }</a>
-            </header>
-        };
+        return embedded_bar(title);
     }
     let open = |dialog: Dialog| on_dialog.reform(move |()| dialog);
     let (dispatch, restarting, starting) = (session.state.dispatcher(), session.clone(), session.clone());
@@ -64,12 +56,7 @@ pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &S
     html! {
         <header class="lesson-bar">
             { home_link() }
-            <b>{ t!("sandbox") }</b>
-            <button class="cluster-name" data-action="setup" title={t!("setup")} onclick={move |_| dispatch.dispatch(AppAction::Tab(Tab::Setup))}>
-                <span>{ title }</span>{ draw_icon("chevron-down") }
-            </button>
-            { mode_button(session) }
-            <span class="push" />
+            { run_tools(title, ("setup", Callback::from(move |()| dispatch.dispatch(AppAction::Tab(Tab::Setup)))), !session.is_manual(), switch(session)) }
             if layout == Layout::Lecture {
                 <button class="btn small" data-action="exit" onclick={on_layout.reform(|_| Layout::Normal)}>{ t!("lecture-exit") }</button>
             } else {
@@ -96,17 +83,28 @@ pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &S
     }
 }
 
-/// Switches between playing by hand and running with the clock. The run stays open.
-fn mode_button(session: &Session) -> Html {
-    let (is_manual, session) = (session.is_manual(), session.clone());
-    let switch = Callback::from(move |()| session.set_manual(!is_manual));
-    if is_manual {
-        tool("with-clock", "clock", t!("runs-with-clock"), switch)
-    } else {
-        tool("by-hand", "hand", t!("runs-by-hand"), switch)
-    }
+/// The run's own name, or else its protocol's.
+pub fn title(session: &Session, scene: &Scene) -> String {
+    let name = session.state.captions.name().unwrap_or_else(|| say(&scene.title));
+    if scene.mutant.is_some() { t!("sandbox-with-bug", protocol = name.as_str()) } else { name }
 }
 
-fn tool(action: &'static str, icon: &'static str, words: String, press: Callback<()>) -> Html {
-    html! { <button class="tool" data-action={action} onclick={press.reform(|_| ())}>{ draw_icon(icon) }<span>{ words }</span></button> }
+/// Turns the clock on or off. A run from a game's board goes back there, unless it has changed in the meantime.
+fn switch(session: &Session) -> Callback<()> {
+    let session = session.clone();
+    Callback::from(move |()| {
+        let session = session.clone();
+        if session.is_manual() || session.state.captions.board.is_none() {
+            return session.set_manual(!session.is_manual());
+        }
+        wasm_bindgen_futures::spawn_local(async move {
+            let recording = session.save().await.ok().and_then(|json| Recording::parse(&json).ok());
+            match recording.and_then(|recording| session.state.captions.back_on_board(&recording)) {
+                Some(run) if let Ok(link) = pack(&run.write()).await => {
+                    site::navigate(&Route::shared(None, &link).href())
+                }
+                _ => session.set_manual(true),
+            }
+        });
+    })
 }

@@ -1,6 +1,6 @@
 //! Keeps a run with the clock, from the reader's first move or caption on.
 
-use quorum_scene::{Recording, Scenario, Scene, i18n::say};
+use quorum_scene::{Recording, Scenario, Scene};
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
 
@@ -24,8 +24,9 @@ pub fn use_keeping(
         scene.clock.event == scene.clock.events && scene.events.iter().any(|event| event.at_cursor && event.is_manual)
     };
     let scene = session.scene().filter(|scene| is_on && (!session.state.playing || has_just_moved(scene)));
-    let moment =
-        scene.map(|it| (say(&it.title), it.mutant.clone(), it.digest.clone(), it.clock.branch, it.clock.events));
+    let moment = scene.map(|it| {
+        (super::bar::title(session, &it), it.mutant.clone(), it.digest.clone(), it.clock.branch, it.clock.events)
+    });
     let (session, setter) = (session.clone(), is_lost.setter());
     use_effect_with((moment, session.state.captions.clone(), session.is_manual()), move |(moment, captions, _)| {
         let (Some((name, ..)), mut captions) = (moment.clone(), captions.clone()) else { return };
@@ -40,7 +41,9 @@ pub fn use_keeping(
                 // Another cluster, a new start or another branch mustn't replace the moves and captions that are kept.
                 if !is_continued || captions.events().any(|event| event >= fork) {
                     keeper.start_another();
-                    captions = captions.before(fork);
+                    let is_other_variant = is_same_cluster(earlier, &run) && earlier.scenario != run.scenario;
+                    captions = if is_other_variant { captions.within(run.events) } else { captions.before(fork) };
+                    captions.board = captions.board.filter(|_| is_same_cluster(earlier, &run));
                     session.state.dispatch(AppAction::Captions(captions.clone()));
                 }
             }

@@ -12,6 +12,7 @@ mod warm_up;
 
 use std::rc::Rc;
 
+use quorum_lesson::BoardRun;
 use quorum_scene::{Command, Recording, Scenario, i18n::say};
 use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
 
@@ -23,9 +24,10 @@ use super::{
     screen::{Drawer, ScreenRoot, bar_between_scenes, open_tab, use_cards},
 };
 use crate::{
-    files::Captions,
-    lesson::fallback_link,
+    files::{Captions, use_lesson_files, use_names_of},
+    lesson::{fallback_link, lesson_loading},
     platform::{
+        Loaded,
         query::{Layout, Query, use_query},
         use_stable, use_title,
     },
@@ -61,11 +63,30 @@ pub fn TimedPage(props: &TimedPageProps) -> Html {
     let (code, review) = use_review(props.run.clone());
     use_title(&t!("sandbox"));
     let on_layout = layout.setter();
-    review.unwrap_or_else(|| html! {
+    let board = use_memo(props.run.clone(), |json| Captions::read(json.as_deref()?, 0).board);
+    let page = review.unwrap_or_else(|| html! {
         <ContextProvider<Query> context={Query { layout: *layout, event: addressed.event, by_hand: addressed.by_hand, ..Query::default() }}>
             <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} kept={props.kept.clone()} {code} on_layout={move |layout| on_layout.set(layout)} />
         </ContextProvider<Query>>
-    })
+    });
+    match &*board {
+        Some(board) => html! { <WithCast run={board.run.clone()} {page} /> },
+        None => page,
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct WithCastProps {
+    run: BoardRun,
+    page: Html,
+}
+
+/// Shows a page with the names and pictures of a run's game. If that can't be loaded, the nodes have their IDs.
+#[component]
+fn WithCast(WithCastProps { run, page }: &WithCastProps) -> Html {
+    let files = use_lesson_files(&run.lesson, Query { edition: Some(run.edition), ..Query::default() });
+    use_names_of(if let Loaded::Ready(files) = &files { Some(files) } else { None }, Some(run.step.clone()));
+    if matches!(files, Loaded::Loading) { lesson_loading() } else { page.clone() }
 }
 
 #[derive(Properties, PartialEq)]

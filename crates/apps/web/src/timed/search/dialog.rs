@@ -226,7 +226,16 @@ fn SearchForm(props: &SearchFormProps) -> Html {
         });
         move |event: SubmitEvent| {
             event.prevent_default();
-            if is_valid {
+            let job = form.job(&declared, None);
+            let (needed, allowed) = (
+                goal.as_ref().map_or(0, servers_down),
+                job.budget.left(Fault::Crash) as u64 + job.budget.left(Fault::Wipe) as u64,
+            );
+            let starts_whole =
+                form.start == SearchStart::Start || form.start == SearchStart::Declared && job.start.actions.is_empty();
+            if starts_whole && needed > allowed {
+                error.set(Some(quorum_kernel::text!("ask-few-crashes", needed, allowed)));
+            } else if is_valid {
                 if let Some(question) = &question {
                     session.search.notes.borrow_mut().question = question.clone();
                 }
@@ -269,6 +278,11 @@ fn SearchForm(props: &SearchFormProps) -> Html {
             if let Some(vocabulary) = &props.vocabulary {
                 <p>{ t!("ask-words") }</p>
                 { vocabulary.draw(&parts, &nodes, true, &Callback::from(move |parts| set_parts.set(parts))) }
+                <p data-search-start="">{ match form.start {
+                    SearchStart::Declared => t!("ask-from-declared", n = job.start.events),
+                    SearchStart::Start => t!("ask-from-declared", n = 0_u32),
+                    SearchStart::Here => t!("ask-from-here"),
+                } }</p>
                 <details><summary>{ summary }</summary><div>{ limits }</div></details>
             } else {
                 <p>{ t!("search-words") }</p>
@@ -278,6 +292,12 @@ fn SearchForm(props: &SearchFormProps) -> Html {
             <p class="line"><button class="btn primary" data-action="begin-search" disabled={!is_valid}>{ draw_icon("search") }{ t!("search-begin") }</button></p>
         </form>
     }
+}
+
+/// How many servers have to be down at once for a goal to be reached.
+fn servers_down(goal: &serde_json::Value) -> u64 {
+    let parts = goal["all"].as_array().into_iter().flatten().chain(goal.get("first")).chain(goal.get("later"));
+    parts.map(servers_down).chain(goal["down-at-least"].as_u64()).max().unwrap_or(0)
 }
 
 fn begin(

@@ -280,7 +280,10 @@ raft-board-no-taker = No leader
 raft-board-ask-again = Ask again
 raft-board-send-heartbeat = Heartbeat
 raft-board-time-out = Time out
-raft-board-ask = Vote for me!
+raft-board-ask = Vote for me!{ $length ->
+        [0] {""}
+       *[other] {" "}Log: { $length } long, last term { $last }
+    }
 raft-board-yes = Yes
 raft-board-no = No
 raft-board-heartbeat = Follow my log

@@ -267,7 +267,10 @@ raft-board-no-taker = 没有领导者
 raft-board-ask-again = 再问一次
 raft-board-send-heartbeat = 发心跳
 raft-board-time-out = 超时
-raft-board-ask = 请投我！
+raft-board-ask = 请投我！{ $length ->
+        [0] {""}
+       *[other] 日志 { $length } 条，末条任期 { $last }
+    }
 raft-board-yes = 同意
 raft-board-no = 不行
 raft-board-heartbeat = 跟随我的日志

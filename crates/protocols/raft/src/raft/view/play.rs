@@ -79,7 +79,9 @@ impl Playable for Raft {
 
     fn wording(world: &World<Self>, _: NodeId, message: &Message) -> Wording {
         let (words, term) = match message {
-            Message::RequestVote(request) => (text!("raft-board-ask"), Some(request.term)),
+            Message::RequestVote(request) => {
+                (text!("raft-board-ask", length = request.last.index, last = request.last.term), Some(request.term))
+            }
             Message::Vote(vote) => {
                 (text!(if vote.granted { "raft-board-yes" } else { "raft-board-no" }), Some(vote.term))
             }
