@@ -173,7 +173,11 @@ fn the_check_tries_every_rule_and_says_what_to_change() {
         ),
         ("table/holds", json!({ "compare": ["obey"] }), "one choice for each of the 4 cases"),
         ("table/tempting", json!("obey, ignore, ignore, ignore"), "Choose one that fails"),
-        ("table/choices", json!(["ignore", "obey", "c", "d", "e", "f"]), "Remove a row"),
+        (
+            "table",
+            json!({ "setting": "key", "rows": ["a", "b", "c"], "columns": ["a", "b", "c", "d"], "choices": ["a", "b"], "holds": {}, "tempting": "a" }),
+            "Remove a row",
+        ),
         ("table/setting", json!("door"), "door-delete-"),
     ] {
         let mut json: Value = file("invent-lock/lesson.json").parse().expect("JSON");

@@ -72,8 +72,8 @@ pub struct Frame {
     pub letters: Vec<Letter>,
     /// The level's moves, including those whose budget is used up.
     pub moves: Vec<Offer>,
-    /// The places among a node's buttons that stay empty, so that no other button moves there.
-    pub gaps: Vec<(NodeId, usize)>,
+    /// The labels of each node's buttons, in order. `None` keeps a place empty, so that no other button moves there.
+    pub buttons: Vec<(NodeId, Option<String>)>,
     /// What's left of each budget that isn't one node's alone.
     pub budgets: Vec<(Verb, u8)>,
     /// How often the learner has to wait until something happens. 0 if nothing will, or if they can't.

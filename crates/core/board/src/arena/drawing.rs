@@ -23,13 +23,13 @@ const QUIET_TICKS_MAX: usize = 8;
 pub fn frames<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> Vec<Frame> {
     let mut frames: Vec<_> = journal.beats.iter().map(|beat| frame(beat, position, journal)).collect();
     let last = frames.last_mut().expect("a move has a beat");
-    let mut all = moves::list(position, terms);
-    quorum_kernel::CompactSort::compact_sort_by_key(&mut all[..], |one| one.permit.map(|permit| slot(permit, terms)));
-    last.gaps = position.seats().flat_map(|seat| gaps(seat, &all, position, terms)).collect();
+    let all = moves::list(position, terms);
+    let offers = Vec::from_iter(all.iter().map(|one| offer(one, position, journal, terms)));
+    last.buttons = position.seats().flat_map(|seat| buttons(seat, (&all, &offers), position, terms)).collect();
     let shared = terms.permits.iter().enumerate().filter(|(_, it)| it.seat.is_none() && it.verb != Verb::LetGo);
     last.budgets = shared.filter_map(|(index, permit)| Some((permit.verb, position.left(index, terms)?))).collect();
     last.quiet_ticks = quiet_ticks(position, journal, terms);
-    for offer in all.iter().map(|one| offer(one, position, journal, terms)) {
+    for offer in offers {
         // Verbs such as `crash` and `crash n3` can offer the same move, and it only needs one button.
         match last.moves.iter_mut().find(|other| other.label == offer.label) {
             Some(other) if !other.is_possible => *other = offer,
@@ -63,10 +63,15 @@ fn slot<P: Playable>(index: usize, terms: &Terms<P>) -> (usize, usize) {
     }
 }
 
-/// Where a node would have more buttons at another moment of the level.
-fn gaps<P: Playable>(seat: NodeId, all: &[Move<P>], position: &Position<P>, terms: &Terms<P>) -> Vec<(NodeId, usize)> {
-    let is_own = |one: &&Move<P>| place(one, position, None) == Place::Node(seat);
-    let mut slots = Vec::from_iter(all.iter().filter(is_own).filter_map(|one| Some((slot(one.permit?, terms), false))));
+/// A node's buttons, and the places of those that it can have at another moment of the level.
+fn buttons<P: Playable>(
+    seat: NodeId,
+    (all, offers): (&[Move<P>], &[Offer]),
+    position: &Position<P>,
+    terms: &Terms<P>,
+) -> Vec<(NodeId, Option<String>)> {
+    let own = all.iter().zip(offers).filter(|(_, offer)| offer.place == Place::Node(seat));
+    let mut slots = Vec::from_iter(own.filter_map(|(one, offer)| Some((slot(one.permit?, terms), Some(&offer.label)))));
     // The sandbox has no goal, and too many verbs to keep room for each.
     let has_buttons = !slots.is_empty() && !terms.goal.is_empty();
     for (index, permit) in terms.permits.iter().enumerate().filter(|_| has_buttons) {
@@ -82,11 +87,12 @@ fn gaps<P: Playable>(seat: NodeId, all: &[Move<P>], position: &Position<P>, term
             _ => 0,
         };
         if slots.iter().all(|(other, _)| *other != slot(index, terms)) {
-            slots.extend(core::iter::repeat_n((slot(index, terms), true), width));
+            slots.extend(core::iter::repeat_n((slot(index, terms), None), width));
         }
     }
     quorum_kernel::CompactSort::compact_sort_by_key(&mut slots[..], |(slot, _)| *slot);
-    slots.iter().enumerate().filter(|(_, (_, is_gap))| *is_gap).map(|(at, _)| (seat, at)).collect()
+    slots.dedup_by(|one, other| one.1.is_some() && one.1 == other.1);
+    slots.into_iter().map(|(_, label)| (seat, label.cloned())).collect()
 }
 
 fn quiet_ticks<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> usize {
@@ -122,7 +128,7 @@ fn frame<P: Playable>(beat: &Beat<P>, position: &Position<P>, journal: &Journal<
         table: P::table(world, &journal.events[..events]),
         letters: letters.iter().filter(|mail| !mail.travels_alone).map(letter).collect(),
         moves: Vec::new(),
-        gaps: Vec::new(),
+        buttons: Vec::new(),
         budgets: Vec::new(),
         quiet_ticks: 0,
         down: seats_with(|status| status == Status::Down),
@@ -147,21 +153,17 @@ fn last_remarks<P: Playable>(all: &[Remark], world: &World<P>) -> Vec<Remark> {
     kept
 }
 
-/// Without a journal, a letter has no name.
-fn place<P: Playable>(one: &Move<P>, position: &Position<P>, journal: Option<&Journal<P>>) -> Place {
-    match &one.deed {
-        Deed::OnLetter(index) | Deed::DuringLetter(index, _) => Place::Letter(
-            journal.map(|it| moves::letter_name(&position.letters[*index], position, it)).unwrap_or_default(),
-        ),
+fn offer<P: Playable>(one: &Move<P>, position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> Offer {
+    let world = &position.world;
+    let place = match &one.deed {
+        Deed::OnLetter(index) | Deed::DuringLetter(index, _) => {
+            Place::Letter(moves::letter_name(&position.letters[*index], position, journal))
+        }
         Deed::Request { request, .. } if let Some((server, _)) = P::request_on(request) => Place::Node(server),
-        Deed::OnNode(node) | Deed::Request { client: node, .. } => Place::Node(seat_of(&position.world, *node)),
+        Deed::OnNode(node) | Deed::Request { client: node, .. } => Place::Node(seat_of(world, *node)),
         Deed::OnLink(a, b) => Place::Link(*a, *b),
         Deed::OnNetwork => Place::Network,
-    }
-}
-
-fn offer<P: Playable>(one: &Move<P>, position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> Offer {
-    let (world, place) = (&position.world, place(one, position, Some(journal)));
+    };
     let words = match &one.deed {
         Deed::Request { request, server, .. } => P::request_words(request, *server),
         Deed::OnNode(node) if one.verb == Verb::Timeout => P::timeout_words(world, *node),

@@ -57,7 +57,7 @@ fn frames(session: &Session, task: &Task) -> Vec<Frame> {
     // Only a tour can have an impossible move, and the check reports that.
     let mut frames = frames.or_else(|| arena.frames(&[])).unwrap_or_default();
     if !matches!(task, Task::Play { .. }) && !is_breaking {
-        frames.iter_mut().for_each(|frame| (frame.moves, frame.gaps, frame.budgets) = Default::default());
+        frames.iter_mut().for_each(|frame| (frame.moves, frame.buttons, frame.budgets) = Default::default());
     }
     // A refusal would give the answer away.
     if matches!(task, Task::Point { .. }) {

@@ -45,11 +45,13 @@ impl Moves<'_> {
         if self.is_twin {
             return Html::default();
         }
-        let mut buttons =
-            Vec::from_iter(self.at(&Place::Node(node)).map(|offer| self.button(offer, &name(&node), None)));
-        for (_, at) in self.frame.gaps.iter().filter(|(own, _)| *own == node) {
-            buttons.insert(buttons.len().min(*at), html! { <span key={*at} class="move gap" /> });
-        }
+        let own = self.frame.buttons.iter().filter(|(own, _)| *own == node);
+        let buttons = own.enumerate().map(|(at, (_, label))| {
+            match self.frame.moves.iter().find(|it| Some(&it.label) == label.as_ref()) {
+                Some(offer) => self.button(offer, &name(&node), None),
+                None => html! { <span key={at} class="move gap" /> },
+            }
+        });
         html! {
             <>
                 <>{ for buttons }</>

@@ -84,6 +84,7 @@ struct WithCastProps {
 /// Shows a page with the names and pictures of a run's game. If that can't be loaded, the nodes have their IDs.
 #[component]
 fn WithCast(WithCastProps { run, page }: &WithCastProps) -> Html {
+    crate::platform::use_translation();
     let files = use_lesson_files(&run.lesson, Query { edition: Some(run.edition), ..Query::default() });
     use_names_of(if let Loaded::Ready(files) = &files { Some(files) } else { None }, Some(run.step.clone()));
     if matches!(files, Loaded::Loading) { lesson_loading() } else { page.clone() }

@@ -262,7 +262,7 @@ raft-card-timer-election = 超时
 
 ## The board
 
-raft-board-book = 向 { $server } 订座
+raft-board-book = 向{ $server }订座
 raft-board-no-taker = 没有领导者
 raft-board-ask-again = 再问一次
 raft-board-send-heartbeat = 发心跳
@@ -278,8 +278,8 @@ raft-board-copy = 复制 { $seat } 号座
 raft-board-confirmation = 已复制
 raft-board-request = 我要一个座位
 raft-board-ticket = 你的门票
-raft-board-votes = 我投 { $candidate }。
-raft-board-has-voted = 不行，任期 { $term } 我投了 { $candidate }。
+raft-board-votes = 我投{ $candidate }。
+raft-board-has-voted = 不行，任期 { $term } 我投了{ $candidate }。
 raft-board-has-voted-self = 不行，任期 { $term } 我投了自己。
 raft-board-outdated = 不行，你在任期 { $old }，我已经在任期 { $term } 了。
 raft-board-is-newer = 不行，我的日志以任期 { $term } 结尾，比你的新。
@@ -308,7 +308,7 @@ raft-board-match-index = matchIndex { $index }
 raft-board-next-index = nextIndex { $index }
 raft-board-is-leader = 领导者
 raft-board-is-candidate = 选票 { $votes }/{ $needed }
-raft-board-is-voter = 投了 { $candidate }
+raft-board-is-voter = 投了{ $candidate }
 raft-board-is-follower = 跟随者
 raft-board-is-idle = 想要一个座位
 raft-board-is-waiting = 还没拿到门票
