@@ -268,6 +268,20 @@ fn a_button_keeps_its_place_and_a_wait_can_run_to_the_next_expiry() {
 }
 
 #[test]
+fn animations_do_not_shrink_the_board_and_a_replay_can_be_skipped() {
+    visit("board-moving", PHONE, |page| {
+        page.go(PAXOS);
+        page.tap(&letter("c1>n3"));
+        page.tap(&letter("c2>n4"));
+        page.see(".repair");
+        assert_eq!(page.value("one('.playfield').style.getPropertyValue('--zoom')", Value::Null), "");
+        page.tap("[data-choice=pune-alone]");
+        page.tap("[data-action=skip]");
+        page.see(".transport[data-at='2']");
+    });
+}
+
+#[test]
 fn a_handout_of_a_game_has_each_position() {
     visit("board-handout", LAPTOP.still(), |page| {
         page.go(&format!("{PAXOS}?answer-key"));

@@ -122,8 +122,7 @@ fn each_game_has_two_tables_in_which_random_presses_rarely_earn_gold() {
                 screens.find(|it| it.is_done || it.first_answer.is_some()).is_some_and(|it| is_gold(&it))
             };
             let golds = (0..60).filter(earns_gold).count();
-            println!("GOLD {id}/{step}: {golds}");
-            assert!(golds <= 60, "{id}/{step}: {golds} of 60");
+            assert!(golds <= 9, "{id}/{step}: {golds} of 60");
         }
     }
 }
@@ -175,7 +174,7 @@ fn the_check_tries_every_rule_and_says_what_to_change() {
         ("table/tempting", json!("obey, ignore, ignore, ignore"), "Choose one that fails"),
         (
             "table",
-            json!({ "setting": "key", "rows": ["a", "b", "c"], "columns": ["a", "b", "c", "d"], "choices": ["a", "b"], "holds": {}, "tempting": "a" }),
+            json!({ "setting": "key", "rows": ["a", "b", "c", "d"], "columns": ["a", "b", "c"], "choices": ["a", "b"], "holds": {}, "tempting": "a" }),
             "Remove a row",
         ),
         ("table/setting", json!("door"), "door-delete-"),

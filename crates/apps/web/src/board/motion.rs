@@ -77,8 +77,14 @@ impl Board {
             let _unset = (self.0.set_attribute("data-fitted-to", &size), self.0.set_attribute("data-roomy", ""));
             let _unset = style.remove_property("--zoom");
         }
-        let overflows =
-            || self.0.scroll_height() > self.0.client_height() + 1 || self.0.scroll_width() > self.0.client_width() + 1;
+        // Unlike the area that scrolls, this isn't changed by an animation.
+        let parts = || core::iter::successors(self.0.first_element_child(), Element::next_element_sibling);
+        let overflows = || {
+            parts().filter_map(|part| part.dyn_into::<HtmlElement>().ok()).any(|part| {
+                part.offset_top() + part.offset_height() > self.0.client_height() + 1
+                    || part.offset_left() + part.offset_width() > self.0.client_width() + 1
+            })
+        };
         if overflows() {
             let _unset = self.0.remove_attribute("data-roomy");
         }
