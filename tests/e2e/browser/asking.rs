@@ -113,7 +113,7 @@ fn more_crashed_servers_than_the_limits_allow_need_no_search() {
         open_dialog(page);
         page.read("[data-search-start]", "It starts from a new cluster");
         set(page, "predicate", "down-at-least");
-        page.fill("argument-", "2");
+        choose(page, "argument-", "2");
         page.click("[data-action=begin-search]");
         page.read(".search-form [role=alert]", "That takes 2 servers down at once");
     });

@@ -88,7 +88,7 @@ fn a_rule_is_written_as_a_table_broken_blamed_and_corrected() {
             let Press::Move(label) = press else { break };
             page.tap(&format!("[data-move='{label}']"));
         }
-        page.see("[data-action=attack]:disabled");
+        page.see("[data-action=blanks]:disabled");
         page.tap("[data-case='0'] [data-pick='2']");
         page.tap("[data-case='1'] [data-pick='1']");
         page.must_be_accessible("a table");

@@ -15,21 +15,27 @@ const CAPTIONS_MAX: usize = 200;
 pub struct Captions {
     captions: Vec<(u32, String)>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub board: Option<Box<OnBoard>>,
+    pub board: Option<OnBoard>,
 }
 
 /// A recording's run on a game's board, which has its title and its cast.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OnBoard {
-    pub run: BoardRun,
+    /// As an object, it would make the whole file look like such a run.
+    run: String,
     /// The number of events after none, one, two… of its moves.
     events: Vec<u32>,
     digest: u32,
 }
 
 impl OnBoard {
-    pub fn new(run: BoardRun, events: Vec<u32>, recording: &Recording) -> Self {
-        Self { run, events, digest: digest(recording) }
+    pub fn new(run: &BoardRun, events: Vec<u32>, recording: &Recording) -> Self {
+        Self { run: run.write(), events, digest: digest(recording) }
+    }
+
+    /// `None` if it's damaged.
+    pub fn run(&self) -> Option<BoardRun> {
+        BoardRun::parse(&self.run).ok()
     }
 }
 
@@ -44,9 +50,7 @@ impl Captions {
     pub fn read(recording: &str, events: u32) -> Self {
         let read: Self = serde_json::from_str(&quorum_scene::saved::strict_json(recording)).unwrap_or_default();
         let known = read.captions.into_iter().filter(|(event, _)| *event <= events).take(CAPTIONS_MAX);
-        let board =
-            read.board.and_then(|it| Some(Box::new(OnBoard { run: BoardRun::parse(&it.run.write()).ok()?, ..*it })));
-        known.fold(Self { board, ..Self::default() }, |all, (event, words)| all.with(event, &words))
+        known.fold(Self { board: read.board, ..Self::default() }, |all, (event, words)| all.with(event, &words))
     }
 
     /// The recording with these captions.
@@ -61,12 +65,13 @@ impl Captions {
     }
 
     pub fn name(&self) -> Option<String> {
-        self.board.as_ref().map(|board| board.run.name.clone())
+        Some(self.board.as_ref()?.run()?.name)
     }
 
     /// The run on the board at the recording's cursor, with these captions. `None` if the recording has left that run.
     pub fn back_on_board(&self, recording: &Recording) -> Option<BoardRun> {
-        let OnBoard { run, events, .. } = self.board.as_deref().filter(|it| it.digest == digest(recording))?;
+        let board = self.board.as_ref().filter(|it| it.digest == digest(recording))?;
+        let (run, events) = (board.run()?, &board.events);
         // Some moves have no events, so the board's own position comes first.
         let moves_at = |event: u32| match events.get(run.at) {
             Some(own) if *own == event => Some(run.at),
@@ -78,7 +83,8 @@ impl Captions {
             // Two captions within one move have no place of their own on the board.
             captions.insert(own.or(moves_at(*event))?, words.clone()).is_none().then_some(())?;
         }
-        Some(BoardRun { at: moves_at(recording.cursor())?, captions, ..run.clone() })
+        let at = moves_at(recording.cursor())?;
+        Some(BoardRun { at, captions, ..run })
     }
 
     /// The same for a shorter run, in which the last captions move closer together.

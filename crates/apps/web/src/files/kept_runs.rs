@@ -42,7 +42,7 @@ impl KeptRun {
     /// Keeps a run from a file, unless the list has it already. Returns its ID, or `None` if the browser refuses.
     pub fn keep_file(json: &str) -> Option<String> {
         let file: serde_json::Value = serde_json::from_str(json).ok()?;
-        let names = [&file["name"], &file["board"]["run"]["name"], &file["scenario"]["protocol"]];
+        let names = [&file["name"], &file["scenario"]["protocol"]];
         let name =
             names.into_iter().find_map(|name| name.as_str())?.chars().take(quorum_lesson::BoardRun::TEXT_MAX).collect();
         let (id, run) = (format!("{:08x}", random()), Self { name, changed: now(), json: json.to_owned() });

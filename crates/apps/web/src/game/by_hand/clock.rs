@@ -21,7 +21,7 @@ pub async fn link(open: &OpenRun) -> Result<String, Text> {
         captions = run.captions.get(&at).into_iter().fold(captions, |all, words| all.with(events[at], words));
     }
     let (recording, event) = (record(&program, open, run.moves.len()).await?, Some(events[run.at]));
-    captions.board = Some(Box::new(OnBoard::new((**run).clone(), events, &recording)));
+    captions.board = Some(OnBoard::new(run, events, &recording));
     let json = captions.add_to(serde_json::to_string(&recording).expect("plain data"));
     Ok(Route::shared(None, &pack(&json).await?).href() + &Query { event, ..Query::default() }.suffix())
 }

@@ -63,14 +63,14 @@ pub fn TimedPage(props: &TimedPageProps) -> Html {
     let (code, review) = use_review(props.run.clone());
     use_title(&t!("sandbox"));
     let on_layout = layout.setter();
-    let board = use_memo(props.run.clone(), |json| Captions::read(json.as_deref()?, 0).board);
+    let board = use_memo(props.run.clone(), |json| Captions::read(json.as_deref()?, 0).board?.run());
     let page = review.unwrap_or_else(|| html! {
         <ContextProvider<Query> context={Query { layout: *layout, event: addressed.event, by_hand: addressed.by_hand, ..Query::default() }}>
             <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} kept={props.kept.clone()} {code} on_layout={move |layout| on_layout.set(layout)} />
         </ContextProvider<Query>>
     });
     match &*board {
-        Some(board) => html! { <WithCast run={board.run.clone()} {page} /> },
+        Some(run) => html! { <WithCast run={run.clone()} {page} /> },
         None => page,
     }
 }
