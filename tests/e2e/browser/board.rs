@@ -206,10 +206,10 @@ fn every_game_can_be_finished_on_a_phone_and_on_a_laptop() {
     }
 }
 
-/// Looks at each level of these games at its start, with a hint open, and after each press of its solution.
-fn check_reach(screen: Screen, games: impl Iterator<Item = Lesson>) {
+/// Looks at each level of each game at its start, with a hint open, and after each press of its solution.
+fn out_of_reach(screen: Screen) -> std::collections::BTreeSet<String> {
     let faults = std::sync::Mutex::new(std::collections::BTreeSet::new());
-    for game in games {
+    for game in curriculum().lessons().map(lesson).filter(|it| it.is_game() && !it.has_variations()) {
         visit("board-reach", screen.still(), |page| {
             page.go(&format!("lessons/{}/", game.id));
             for (index, step) in
@@ -217,10 +217,10 @@ fn check_reach(screen: Screen, games: impl Iterator<Item = Lesson>) {
             {
                 let look = || {
                     let found = page.value("rendered().then(outOfReach)", Value::Null);
-                    faults
-                        .lock()
-                        .expect("no look panics")
-                        .extend((found != "").then(|| format!("{}/{step}: {found}", game.id)));
+                    faults.lock().expect("no look panics").extend(
+                        (found != "")
+                            .then(|| format!("{}/{step}, {} px, {}: {found}", game.id, screen.width, screen.language)),
+                    );
                 };
                 page.see(&format!("[data-step={step}] .game-view:not([data-busy])"));
                 look();
@@ -232,22 +232,20 @@ fn check_reach(screen: Screen, games: impl Iterator<Item = Lesson>) {
             }
         });
     }
-    assert_eq!(faults.into_inner().expect("no look panics"), [].into(), "{screen:?}");
+    faults.into_inner().expect("no look panics")
 }
 
 #[test]
 #[ignore = "plays every game six times"]
 fn every_move_is_in_reach_on_small_screens_in_both_languages() {
-    let games =
-        || curriculum().lessons().map(lesson).filter(|it| it.is_game() && !it.has_variations()).collect::<Vec<_>>();
+    let in_language = |language| {
+        let screens =
+            [(360, 640), (390, 720), (1366, 657)].map(|(width, height)| Screen { width, height, language, ..LAPTOP });
+        Vec::from_iter(screens.into_iter().flat_map(out_of_reach))
+    };
     std::thread::scope(|scope| {
-        for language in ["en-US", "zh-CN"] {
-            scope.spawn(move || {
-                for (width, height) in [(360, 640), (390, 720), (1366, 657)] {
-                    check_reach(Screen { width, height, language, ..LAPTOP }, games().into_iter());
-                }
-            });
-        }
+        let chinese = scope.spawn(|| in_language("zh-CN"));
+        assert_eq!([in_language("en-US"), chinese.join().expect("the games can be played")].concat(), [""; 0]);
     });
 }
 
