@@ -66,7 +66,7 @@ fn must_show_run(page: &Page, content: &Value) {
     let caption = match content["captions"].as_array() {
         Some(captions) => &captions.last().expect("the recording has captions")[1],
         None => {
-            page.see(&format!(".by-hand[data-at='{}'] [data-node]", content["at"]));
+            page.see(&format!(".by-hand[data-at='{}'] :is([data-node], .key-ring)", content["at"]));
             page.until("the run's name", "one('[name=run-name]').value === arg", content["name"].clone());
             &content["captions"][content["at"].to_string()]
         }
