@@ -94,7 +94,7 @@ async fn record(session: &Session, film: &Film, Clip { from, to }: Clip) -> Opti
     for event in (from..end).filter(|event| *event >= searched || has_caption(*event)) {
         let scene = session.peek(Command::Seek { event }).await?;
         let is_news = event == from || has_caption(event) || scene.caption.rests && !scene.caption.continues_beat;
-        // Moves by hand share one time, and seeking to that would show the last of them.
+        // Manual actions share one time, and seeking to that would show the last of them.
         let halfway = scene.clock.next_us.filter(|_| has_letters(&scene)).map(|next| scene.clock.now_us.midpoint(next));
         let halfway = halfway.filter(|halfway| *halfway > scene.clock.now_us);
         if is_news || halfway.is_some() {
