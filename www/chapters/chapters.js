@@ -5,6 +5,12 @@ try {
   if (theme) document.documentElement.dataset.theme = theme;
 } catch { /* The system's theme is used. */ }
 
+// A reader who comes from the site has its font already. For anybody else, it would add half to the download.
+if (document.referrer.startsWith(`${location.origin}/`)) {
+  const file = `url(${document.documentElement.dataset.programs}fonts/figtree.woff2)`;
+  document.fonts.add(new FontFace("Figtree", file, { weight: "300 900", display: "swap" }));
+}
+
 /**
  * Shows one frame at a time. Near the window, the stage loads, and takes the place of the diagrams once it's ready.
  * @param {HTMLElement} figure

@@ -647,7 +647,6 @@ ask-from-declared = { $n ->
    *[other] 从一个准备好的集群开始搜索，前 { $n } 个事件已经发生。要连它们也一起搜索，请更改起点。
 }
 ask-from-here = 从你看到的这一刻开始搜索。
-ask-few-crashes = 不可能。这需要 { $needed } 台服务器同时宕机，而限制只允许 { $allowed } 台。请在限制里允许更多次崩溃。
 ask-yes = 会，这种情形能够发生。
 ask-shortest = { $n ->
     [0] 它在起点就已经成立。
@@ -754,6 +753,7 @@ scope-safety = 检查了各条安全性性质，没有检查活性。
 scope-left-out = 没有覆盖：其他集群、其他请求和更多故障。
 scope-sweeps-miss = 随机运行可能漏掉缺陷。
 question-missing-node = 问题提到了 { $node }，但这个集群只有 { $known }。请从中选择一个，或者使用更大的集群。
+question-few-crashes = 不可能。这需要 { $needed } 台服务器同时宕机，而限制只允许 { $allowed } 台。请允许更多次崩溃。
 question-no-client = 问题需要一个客户端，例如 c1，但 { $node } 是服务器。
 question-contradiction = { $n ->
     [1] 问题自相矛盾，因为它要求的情形不可能出现：{ $conditions }。
@@ -2199,9 +2199,11 @@ editor-picture-chat = 聊天
 editor-picture-clock = 时钟
 editor-picture-coin = 硬币
 editor-picture-crown = 王冠
+editor-picture-cup = 杯子
 editor-picture-door = 门
 editor-picture-file = 文件
 editor-picture-flask = 烧瓶
+editor-picture-gift = 礼物
 editor-picture-heart = 心
 editor-picture-key = 钥匙
 editor-picture-lock = 锁
@@ -2320,6 +2322,8 @@ board-budget = { $verb ->
        *[crash] 崩溃
     }还剩 { $count } 次
 board-held = 信件要等你“放手”。
+board-tap-mark = 这些信等你点，其他的自己飞。
+search-not-in-class = 这个网站供班级使用，所以捣蛋鬼不会在这里搜索你自己摆出的局面。
 board-says = { $node }：“{ $words }”
 board-label = 棋盘
 board-crashed = 已崩溃
@@ -2389,6 +2393,7 @@ board-blank = 填写这个空
 board-repair = 现在来修复它。捣蛋鬼会攻击你的规则。
 board-why-not = 另一条规则为什么不行？
 board-repeated = 你在第 { $number } 关的攻击仍然有效。
+board-repeated-here = 你刚才的攻击仍然有效。
 board-found = 捣蛋鬼找到了一种攻击。
 board-stuck = 规则太严：捣蛋鬼让系统卡住了。
 table-decide = 写下规则：决定每一种情况。

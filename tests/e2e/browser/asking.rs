@@ -115,6 +115,6 @@ fn more_crashed_servers_than_the_limits_allow_need_no_search() {
         set(page, "predicate", "down-at-least");
         choose(page, "argument-", "2");
         page.click("[data-action=begin-search]");
-        page.read(".search-form [role=alert]", "That takes 2 servers down at once");
+        page.read(".search", "That takes 2 servers down at once");
     });
 }

@@ -45,12 +45,15 @@ pub fn open(id: &str, step: &str) -> Session {
     reopen(id, Saved { step: step.to_owned(), ..Saved::default() })
 }
 
-/// Makes moves, which have to be possible.
+/// Makes moves, which have to be possible until the level is decided.
 pub fn play(session: &mut Session, moves: &[&str]) -> Screen {
     for label in moves {
         let before = session.screen().saved.moves.len();
-        session.press(Press::Move((*label).to_owned()));
-        assert_eq!(session.screen().saved.moves.len(), before + 1, "{label}");
+        let now = after(session, Press::Move((*label).to_owned())).saved.moves.len();
+        assert!(now > before, "{label}");
+        if now > before + 1 {
+            break;
+        }
     }
     session.screen()
 }
@@ -421,4 +424,36 @@ fn the_check_refuses_a_repair_whose_right_option_falls_or_whose_wrong_one_holds(
         let problem = say(&game.check(AnyBoard::of::<Paxos>(), 0).expect_err(pointer).problem);
         assert!(problem.contains(expected), "{problem}");
     }
+}
+
+#[test]
+fn a_level_ends_by_itself_once_no_order_of_deliveries_can_lose_it() {
+    let tie = ["timeout n1", "timeout n2", "deliver n1>n3 ask#1", "deliver n2>n4 ask#1"];
+    let mut session = open("invent-raft", "split-vote");
+    assert_eq!(play(&mut session, &tie[..3]).saved.moves.len(), 3);
+    let won = play(&mut session, &tie[3..]);
+    assert!(matches!(won.task, Task::Won { is_gold: true, .. }), "{:?}", won.task);
+    assert_eq!((won.saved.moves.len(), won.frames.len()), (8, 5));
+    assert_eq!(after(&mut session, Press::Back).saved.moves.len(), 3);
+
+    let (game, board) = game("invent-raft");
+    let saved = Saved { step: "split-vote".to_owned(), ..Saved::default() };
+    let mut graded = Session::open(board, Opening { is_graded: true, ..Opening::new(game, saved) }).expect("it opens");
+    assert_eq!(play(&mut graded, &tie).saved.moves.len(), 4);
+}
+
+#[test]
+fn tmp_levels() {
+    for id in all_games() {
+        let (game, board) = game(&id);
+        for (index, level) in levels(&game) {
+            let arena = game.arena(board, index).expect("x");
+            let Solution::Moves(way) = arena.solve(&[]) else { continue };
+            let at = (1..way.len()).find(|at| arena.formalities(&way[..*at]).len() > 1);
+            if let Some(at) = at {
+                println!("FORMAL {id}/{} {at} of {}", level.id, way.len());
+            }
+        }
+    }
+    panic!("shown");
 }

@@ -30,6 +30,19 @@ fn a_node_that_the_cluster_lacks_is_named() {
 }
 
 #[test]
+fn a_goal_that_needs_more_crashes_than_it_allows_is_refused() {
+    let down = |node: &str| json!({"down": {"node": node}});
+    let needs_more = |goal: Value| {
+        let mut job = declared("raft", None).looking_for(&goal);
+        job.budget = job.budget.with(quorum_kernel::Fault::Crash, 1).with(quorum_kernel::Fault::Wipe, 0);
+        jobs().objection(&job).is_some_and(|why| say(&why).contains("takes 2 servers down at once"))
+    };
+    assert!(needs_more(json!({"down-at-least": 2})) && needs_more(json!({"all": [down("n1"), down("n2")]})));
+    assert!(!needs_more(json!({"any": [down("n1"), {"down-at-least": 2}]})));
+    assert!(!needs_more(json!({"all": [down("n1"), down("n1"), {"not": down("n2")}]})));
+}
+
+#[test]
 fn a_contradiction_is_refused_with_the_parts_that_cause_it() {
     let two_leaders = json!({"all": [{"leader": {"term": 1}}, {"candidate": {}}, {"leader": {"term": 2}}]});
     let why = objection("raft", &two_leaders).unwrap_or_default();

@@ -16,7 +16,7 @@ use self::{journal::Journal, moves::Move, position::Position, search::Search, te
 use crate::{
     Playable,
     format::{Challenge, DeadEnd, Fault},
-    frame::Frame,
+    frame::{Frame, Verb},
 };
 pub use script::Script;
 pub use search::STATES_MAX;
@@ -46,6 +46,9 @@ impl<'a> Setup<'a> {
         Self { choice, challenge, misses: &[], is_strict: true, holds_replies: false, states_max: STATES_MAX }
     }
 }
+
+/// The most deliveries that can be left in a level that counts as decided.
+const FORMALITIES_MAX: usize = 6;
 
 /// The board of some protocol.
 #[derive(Clone, Copy, Debug)]
@@ -99,6 +102,9 @@ pub trait Arena {
 
     /// Searches for the shortest way to the goal after these moves.
     fn solve(&self, moves: &[String]) -> Solution;
+
+    /// The deliveries that win after these moves, if their order makes no difference. Otherwise, it's empty.
+    fn formalities(&self, moves: &[String]) -> Vec<String>;
 
     /// The most of these moves after which the goal can still be reached. `None` if there's no way, or none is known.
     fn last_chance(&self, moves: &[String]) -> Option<usize>;
@@ -165,6 +171,16 @@ impl<P: Playable> Play<P> {
         moves::label(one, &self.position, &self.journal)
     }
 
+    /// The labels of moves that are made one after the other.
+    fn spell(mut self, way: &[Move<P>], terms: &Terms<P>) -> Vec<String> {
+        let label = |one: &Move<P>| {
+            let label = self.label(one);
+            self.make(one, terms);
+            label
+        };
+        way.iter().map(label).collect()
+    }
+
     /// The move with this label. Without its number, a label means the newest such letter.
     fn find(&self, mut moves: Vec<Move<P>>, label: &str) -> Option<Move<P>> {
         let label = terms::with_plain_spaces(label);
@@ -214,6 +230,10 @@ impl<P: Playable> TypedArena<P> {
         plays
     }
 
+    fn after(&self, labels: &[String]) -> Play<P> {
+        self.replay(labels).pop().expect("there's always a start")
+    }
+
     fn judge(&self, position: &Position<P>, moves: Vec<String>) -> Attempt {
         let mut keys = Vec::new();
         for one in moves::possible(position, &self.terms) {
@@ -248,20 +268,21 @@ impl<P: Playable> Arena for TypedArena<P> {
     }
 
     fn solve(&self, moves: &[String]) -> Solution {
-        let mut play = self.replay(moves).pop().expect("there's always a start");
-        let mut search = Search::new(&self.terms);
+        let (play, mut search) = (self.after(moves), Search::new(&self.terms));
         match search.from(&play.position) {
-            Ok(Some(way)) => {
-                let label = |one: &Move<P>| {
-                    let label = play.label(one);
-                    play.make(one, &self.terms);
-                    label
-                };
-                Solution::Moves(way.iter().map(label).collect())
-            }
+            Ok(Some(way)) => Solution::Moves(play.spell(&way, &self.terms)),
             Ok(None) => Solution::Impossible(search.states()),
             Err(search::TooLarge) => Solution::Unknown,
         }
+    }
+
+    fn formalities(&self, moves: &[String]) -> Vec<String> {
+        let (play, mut search) = (self.after(moves), Search::new(&self.terms));
+        let is_decided = search.always_wins(&play.position, FORMALITIES_MAX);
+        let way = if is_decided { Search::new(&self.terms).from(&play.position).ok().flatten() } else { None };
+        // A shorter way with another verb is the learner's to find.
+        let way = way.filter(|way| way.iter().all(|one| one.verb == Verb::Deliver));
+        play.spell(&way.unwrap_or_default(), &self.terms)
     }
 
     fn last_chance(&self, moves: &[String]) -> Option<usize> {
@@ -318,13 +339,5 @@ pub fn actions_of<P: Playable>(
     moves: &[String],
 ) -> Result<Vec<Action<P>>, Fault> {
     let arena = TypedArena::<P>::new(&Setup::new(choice, challenge))?;
-    Ok(arena
-        .replay(moves)
-        .pop()
-        .expect("there's always a start")
-        .journal
-        .actions
-        .into_iter()
-        .map(|(action, _)| action)
-        .collect())
+    Ok(arena.after(moves).journal.actions.into_iter().map(|(action, _)| action).collect())
 }

@@ -97,6 +97,8 @@ struct OpenStep {
     arena: Rc<dyn Arena>,
     saved: Saved,
     advice: Option<Advice>,
+    /// How many deliveries have followed the learner's last move by themselves, because it had decided the level.
+    formalities: usize,
     /// The server that stops the learner, once they have pointed at it.
     blocker: Option<NodeId>,
     /// The options that were tried, each with whether it has held. A whole sheet that has held has an empty ID.
@@ -120,7 +122,8 @@ impl OpenStep {
         }
         let saved = Saved { step: game.steps[index].id().to_owned(), ..Saved::default() };
         let (tried, picks) = (Vec::new(), Vec::new());
-        Ok(Self { index, arena, saved, advice: None, blocker: None, tried, picks, report: None, shown, trial: None })
+        let (advice, blocker, report, trial) = (None, None, None, None);
+        Ok(Self { index, arena, saved, advice, formalities: 0, blocker, tried, picks, report, shown, trial })
     }
 
     fn looks_like(&self, other: &Self) -> bool {
@@ -261,7 +264,14 @@ impl Session {
         let has_reasons = !level.reasons.is_empty();
         let saved = &mut self.open.saved;
         saved.moves.push(label);
-        let attempt = self.open.arena.attempt(&saved.moves);
+        let mut attempt = self.open.arena.attempt(&saved.moves);
+        let is_made = attempt.moves.len() == saved.moves.len();
+        let rest = if is_made && !self.is_graded { self.open.arena.formalities(&attempt.moves) } else { Vec::new() };
+        // A single delivery is no chore, and the learner gets to make the winning move.
+        if rest.len() > 1 {
+            self.open.formalities = rest.len();
+            attempt = self.open.arena.attempt(&[attempt.moves, rest].concat());
+        }
         if attempt.is_won {
             self.attacks.insert(saved.step.clone(), attempt.moves.clone());
         }

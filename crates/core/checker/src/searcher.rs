@@ -1,6 +1,6 @@
 //! Searches and sweeps of protocols that are picked by their IDs.
 
-use quorum_kernel::{BadChoice, Family, LabProtocol, Text, Visitor};
+use quorum_kernel::{BadChoice, Family, Fault, LabProtocol, Text, Visitor};
 use quorum_sim::{
     Finding, History, ProtocolInfo,
     run_condition::{ParseCondition, parse_condition},
@@ -59,12 +59,14 @@ impl Searcher {
         (self.find(id).ok_or_else(|| BadSearchJob::Protocol(id.clone()))?.begin)(job)
     }
 
-    /// Why the job's goal is a mistake, if it is: it names a node that the cluster doesn't have, or it contradicts
-    /// itself. A search would answer no, although that says nothing about the protocol.
+    /// Why the job's goal is a mistake, if it is: it names a node that the cluster doesn't have, contradicts
+    /// itself, or needs more crashes than it allows. A search would answer no, which says nothing about the protocol.
     pub fn objection(&self, job: &SearchJob) -> Option<Text> {
         let (goal, protocol) = (job.goal()?.parse().ok()?, self.find(&job.start.scenario.protocol)?);
         let members = History::of(protocol.info, job.start.scenario.clone()).ok()?.run().world().members();
+        let crashes = [Fault::Crash, Fault::Wipe].map(|fault| job.budget.left(fault) as u64).iter().sum();
         question::objection(&goal, members, protocol.read_constraints)
+            .or_else(|| question::too_few_crashes(&goal, crashes).filter(|_| job.start.events == 0))
     }
 
     /// What the job covers and what it leaves out, as paragraphs of sentences. Show them if it finds nothing.

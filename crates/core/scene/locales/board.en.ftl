@@ -52,6 +52,8 @@ board-budget = { $verb ->
        *[crash] Crashes
     } left: { $count }
 board-held = Letters wait for “Let go”.
+board-tap-mark = These wait for your tap. Others fly by themselves.
+search-not-in-class = This site is for a class, so the gremlin doesn’t search positions of your own here.
 board-says = { $node }: “{ $words }”
 
 ## The picture
@@ -160,6 +162,7 @@ board-blank = fill in this blank
 board-repair = Now repair it. The gremlin will attack your rule.
 board-why-not = Why not the other rule?
 board-repeated = Your own attack from level { $number } still works.
+board-repeated-here = Your own attack still works.
 board-found = The gremlin has found an attack.
 board-stuck = Too strict: the gremlin gets it stuck.
 table-decide = Write the rule: decide each case.

@@ -319,7 +319,6 @@ ask-from-declared = { $n ->
    *[other] It starts from a prepared cluster, after its first { $n } events. To search those too, change the starting point.
 }
 ask-from-here = It starts from the moment that you see.
-ask-few-crashes = No. That takes { $needed } servers down at once, and the limits allow { $allowed }. Allow more crashes there.
 ask-why-false = Why? “{ $property }” is violated.
 search-words = The search tries every order of messages, crashes and timeouts (within the limits below) to find the shortest run that breaks a property. It works in the background, and uses the same protocol code as your own runs.
 search-budget = Limit for each type of fault

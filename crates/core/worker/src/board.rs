@@ -9,12 +9,17 @@ use crate::{Message, on_message, send_bytes};
 
 /// Handles requests for as long as the worker lives.
 pub fn serve<P: Playable>() {
+    serve_board(AnyBoard::of::<P>(), P::ENGLISH);
+}
+
+/// Generic code would be compiled with the family's program, for speed instead of size.
+fn serve_board(board: AnyBoard, english: &str) {
     let mut session = None;
     on_message(move |message| {
         let request = if let Message::Bytes(bytes) = message { postcard::from_bytes(&bytes).ok() } else { None };
-        send(&answer(AnyBoard::of::<P>(), &mut session, request));
+        send(&answer(board, &mut session, request));
     });
-    send(&Reply::Ready(P::ENGLISH.to_owned()));
+    send(&Reply::Ready(english.to_owned()));
 }
 
 fn answer(board: AnyBoard, open: &mut Option<Session>, request: Option<Request>) -> Reply {

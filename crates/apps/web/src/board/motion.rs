@@ -131,9 +131,11 @@ impl Board {
 
     /// Lays out threads and flights. A letter that was waiting `before` starts its flight there.
     fn send_letters(&self, before: &Places) -> Places {
+        // Flights stay in the sky, where they cover no name.
+        let sky = self.0.query_selector(".sky").ok().flatten().map_or(0, |sky| self.center(sky.unchecked_ref()).1);
         let start = |element: &Element, name: &str| {
             let waited = before.iter().find(|(own, _)| own == name).map(|(_, place)| *place);
-            waited.unwrap_or_else(|| self.portrait(element, "data-from"))
+            waited.unwrap_or_else(|| self.edge(element, "data-from", sky))
         };
         let mut places = Places::new();
         for (letter, name) in self.all("data-letter") {
@@ -163,7 +165,7 @@ impl Board {
         }
         for (trip, name) in self.all("data-trip").into_iter().filter(|(trip, _)| self.has_ends(trip) && is_new(trip)) {
             set_point(&trip, "from", start(&trip, &name));
-            set_point(&trip, "to", self.portrait(&trip, "data-to"));
+            set_point(&trip, "to", self.edge(&trip, "data-to", sky));
             take_off(&trip);
         }
         places

@@ -87,12 +87,15 @@ impl Captions {
         Some(BoardRun { at, captions, ..run })
     }
 
-    /// The same for a shorter run, in which the last captions move closer together.
+    /// The same for a shorter run, in which the last captions move closer together. Those without an event of their own are joined.
     pub fn within(mut self, events: u32) -> Self {
         let count = self.captions.len() as u32;
         for (nth, (event, _)) in (1..).zip(&mut self.captions) {
             *event = (*event).min(events.saturating_sub(count - nth));
         }
+        self.captions.dedup_by(|(event, words), (own, earlier)| {
+            (event == own).then(|| *earlier = format!("{earlier} {words}")).is_some()
+        });
         self
     }
 
@@ -138,6 +141,7 @@ mod tests {
         assert_eq!((Recording::parse(&json), Captions::read(&json, 7)), (Ok(run), captions.clone()));
         assert_eq!(Vec::from_iter(captions.events()), [2, 7]);
         assert_eq!(Vec::from_iter(captions.clone().within(2).events()), [1, 2]);
+        assert_eq!(captions.clone().within(0), Captions::default().with(0, "a \"quote\" “b”"));
         assert_eq!(Captions::read(&json, 6), captions.before(7));
         assert_eq!(Captions::default().add_to(plain.clone()), plain);
     }

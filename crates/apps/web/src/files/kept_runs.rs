@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 
 use quorum_kernel::CompactSort;
+use quorum_lesson::BoardRun;
 use serde::{Deserialize, Serialize};
 
 use crate::platform::{
@@ -40,11 +41,8 @@ impl KeptRun {
     }
 
     /// Keeps a run from a file, unless the list has it already. Returns its ID, or `None` if the browser refuses.
-    pub fn keep_file(json: &str) -> Option<String> {
-        let file: serde_json::Value = serde_json::from_str(json).ok()?;
-        let names = [&file["name"], &file["scenario"]["protocol"]];
-        let name =
-            names.into_iter().find_map(|name| name.as_str())?.chars().take(quorum_lesson::BoardRun::TEXT_MAX).collect();
+    pub fn keep_file(file: &str, json: &str) -> Option<String> {
+        let name = BoardRun::parse(json).map_or_else(|_| file.trim_end_matches(".json").to_owned(), |run| run.name);
         let (id, run) = (format!("{:08x}", random()), Self { name, changed: now(), json: json.to_owned() });
         Self::all()
             .into_iter()

@@ -27,6 +27,6 @@ pub use progress::{
     is_first_warning, load_progress, restore_progress, save_progress, stored_name, use_storage_changes,
 };
 pub use tab::{TabEntry, forget_in_tab};
-pub use terms::Terms;
+pub use terms::{Terms, allow_searches};
 pub use track::{choose_track, chosen_track};
 pub use work::{Work, use_work};

@@ -1,7 +1,10 @@
 //! What the page does for a learner. It does less in work that an instructor has assigned.
 
+use quorum_kernel::Text;
 use quorum_lesson::Lesson;
+use quorum_scene::i18n::Language;
 
+use super::{LessonFiles, fetch_curriculum};
 use crate::platform::query::Query;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,6 +29,14 @@ impl Terms {
             has_hints: !is_graded || lesson.allow_hints || query.hints && !lesson.student_copy,
         }
     }
+}
+
+/// Fails on a class build, where the sandbox's searches would solve homework that a student has rebuilt there.
+pub async fn allow_searches(language: &Language) -> Result<(), Text> {
+    let curriculum = fetch_curriculum().await?;
+    // Only a class build has the project's own lessons as copies for students.
+    let first = LessonFiles::fetch(curriculum.lessons().next().unwrap_or_default(), language).await?;
+    if first.lesson.student_copy { Err(Text::new("search-not-in-class")) } else { Ok(()) }
 }
 
 #[cfg(test)]

@@ -1,11 +1,14 @@
 //! A rule as a table of cases. The lesson supplies its rows, its columns, its choices and their words.
 
 use quorum_board::{Press, format::RuleTable};
-use quorum_lesson::prose::{Question, plain};
+use quorum_lesson::prose::{Block, Inline, Question, plain};
 use yew::{Callback, Html, classes, html};
 
 use super::words::{Words, line};
-use crate::t;
+use crate::{board::art::era_class, t};
+
+/// In a column's example, this stands for the row's.
+const OPEN: char = '?';
 
 /// What a tap on a case does.
 #[derive(Clone, Copy)]
@@ -45,12 +48,25 @@ impl<'a> Cases<'a> {
     }
 
     pub fn ask(&self) -> Html {
-        line(&self.question.ask)
+        with_examples(&self.question.ask)
     }
 
     /// The words for a row, a column or a choice. A number needs none.
     fn label(&self, id: &str) -> String {
         self.question.choice(id).map_or_else(|| id.to_owned(), |answer| plain(&answer.text))
+    }
+
+    fn text(&self, id: &str) -> &[Block] {
+        self.question.choice(id).map_or(&[], |answer| &answer.text)
+    }
+
+    /// A column's example, with the row's in place of its `?`.
+    fn example(&self, case: usize) -> Option<Html> {
+        let RuleTable { rows, columns, .. } = self.table;
+        let code =
+            |id| inlines(self.text(id)).find_map(|it| if let Inline::Code(code) = it { Some(code) } else { None });
+        let column = code(columns.get(case.checked_rem(columns.len())?)?).filter(|it| it.contains(OPEN))?;
+        Some(example(&column.replace(OPEN, code(&rows[case / columns.len()])?)))
     }
 
     /// The choices in words, for a table on paper.
@@ -67,12 +83,12 @@ impl<'a> Cases<'a> {
         let RuleTable { rows, columns, .. } = self.table;
         let width = columns.len().max(1);
         let row = |(row, id): (usize, &String)| {
-            html! { <tr><th scope="row">{ self.label(id) }</th>{ for (row * width..(row + 1) * width).map(|case| self.case(case, tap)) }</tr> }
+            html! { <tr><th scope="row">{ with_examples(self.text(id)) }</th>{ for (row * width..(row + 1) * width).map(|case| self.case(case, tap)) }</tr> }
         };
         html! {
             <table class={classes!("cases", columns.is_empty().then_some("list"))} data-table={self.level.to_string()}>
                 if !columns.is_empty() {
-                    <thead><tr><td />{ for columns.iter().map(|id| html! { <th scope="col">{ self.label(id) }</th> }) }</tr></thead>
+                    <thead><tr><td />{ for columns.iter().map(|id| html! { <th scope="col">{ with_examples(self.text(id)) }</th> }) }</tr></thead>
                 }
                 <tbody>{ for rows.iter().enumerate().map(row) }</tbody>
             </table>
@@ -106,6 +122,25 @@ impl<'a> Cases<'a> {
                 html! { <span class="case" data-value={chosen.map(|it| it.to_string())}>{ for chosen.map(|_| words(chosen)) }</span> }
             }
         };
-        html! { <td data-case={case.to_string()} class={classes!((self.guilty == Some(case)).then_some("guilty"))}><div>{ content }</div></td> }
+        html! { <td data-case={case.to_string()} class={classes!((self.guilty == Some(case)).then_some("guilty"))}>{ for self.example(case) }<div>{ content }</div></td> }
     }
+}
+
+fn inlines(text: &[Block]) -> impl Iterator<Item = &Inline> {
+    text.iter().filter_map(|block| if let Block::Paragraph(inlines) = block { Some(inlines) } else { None }).flatten()
+}
+
+/// Draws code, such as `1 1 2`, like the terms, rounds and tokens on the board.
+fn with_examples(text: &[Block]) -> Html {
+    let draw = |inline: &Inline| match inline {
+        Inline::Code(code) if code.contains(OPEN) => Html::default(),
+        Inline::Code(code) => example(code),
+        other => line(&[Block::Paragraph(vec![other.clone()])]),
+    };
+    inlines(text).map(draw).collect()
+}
+
+fn example(code: &str) -> Html {
+    let number = |word: &str| html! { <b class={era_class(word.parse().ok())}>{ word.to_owned() }</b> };
+    html! { <span class="example">{ for code.split_whitespace().map(number) }</span> }
 }

@@ -15,7 +15,10 @@ use super::{
     rules::{choice, option_choice},
     words::{Words, line, sentence},
 };
-use crate::{t, widgets::on_single_click};
+use crate::{t, widgets::{draw_icon, on_single_click}};
+
+/// The icons of a level's buttons, by their actions.
+const ICONS: [(&str, &str); 4] = [("undo", "undo"), ("restart", "seed"), ("hint", "help"), ("give-up", "shield")];
 
 pub struct Dock<'a> {
     pub words: Words<'a>,
@@ -111,7 +114,8 @@ impl Dock<'_> {
         let is_harmless = matches!(press, Press::Rewind(_));
         let on_press = self.press.reform(move |()| press.clone());
         let onclick = if is_harmless { on_press.reform(|_| ()) } else { on_single_click(on_press) };
-        html! { <button key={action} class="key" data-action={action} disabled={!is_enabled} {onclick}>{ words }</button> }
+        let icon = ICONS.iter().find(|(own, _)| *own == action).map(|(_, icon)| draw_icon(icon));
+        html! { <button key={action} class="key" data-action={action} disabled={!is_enabled} {onclick}>{ for icon }{ words }</button> }
     }
 
     /// The main button while there's a wrong option that the learner has to see.

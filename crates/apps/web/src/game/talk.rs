@@ -101,6 +101,7 @@ fn verdict(words: Words<'_>, section: &Section, report: &Report) -> Talk {
     let heading = match report.verdict {
         Verdict::Unknown => t!("board-unknown"),
         Verdict::Repeated(_) | Verdict::Found | Verdict::Stuck if is_aside => t!("board-other-falls"),
+        Verdict::Repeated(index) if index == words.screen.step => t!("board-repeated-here"),
         Verdict::Repeated(index) => t!("board-repeated", number = index + 1),
         Verdict::Found => t!("board-found"),
         Verdict::Stuck => t!("board-stuck"),

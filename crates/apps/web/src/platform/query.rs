@@ -68,6 +68,8 @@ pub struct Query {
     pub practice: bool,
     /// Whether the sandbox starts without its clock.
     pub by_hand: bool,
+    /// Whether the sandbox opens with its level maker.
+    pub make_level: bool,
 }
 
 impl Query {
@@ -91,6 +93,7 @@ impl Query {
             hints: has("hints"),
             practice: has("practice"),
             by_hand: has("by-hand"),
+            make_level: has("make-level"),
         }
     }
 
@@ -111,6 +114,7 @@ impl Query {
             self.hints.then(|| "hints".to_owned()),
             self.practice.then(|| "practice".to_owned()),
             self.by_hand.then(|| "by-hand".to_owned()),
+            self.make_level.then(|| "make-level".to_owned()),
             self.layout.name().map(str::to_owned),
         ];
         let parts: Vec<String> = parts.into_iter().flatten().collect();

@@ -45,14 +45,17 @@ pub fn screen(session: &Session) -> Screen {
 }
 
 fn frames(session: &Session, task: &Task) -> Vec<Frame> {
-    let OpenStep { arena, saved, shown, trial, .. } = &session.open;
+    let OpenStep { arena, saved, shown, trial, formalities, .. } = &session.open;
     let is_breaking = saved.writing.stage == Stage::Breaking;
     let frames = match shown {
         None if let Some((_, run)) = trial.as_ref().filter(|_| is_breaking) => run.arena.frames(&saved.writing.moves),
         Some((run, at)) => run.arena.frames(&run.moves[..*at]),
         // The call is about the level's start.
         None if matches!(task, Task::Reason { .. } | Task::Called { .. }) => arena.frames(&[]),
-        None => arena.frames(&saved.moves),
+        None => {
+            let ends = saved.moves.len().saturating_sub(*formalities)..=saved.moves.len();
+            Some(ends.filter_map(|end| arena.frames(&saved.moves[..end])).flatten().collect())
+        }
     };
     // Only a tour can have an impossible move, and the check reports that.
     let mut frames = frames.or_else(|| arena.frames(&[])).unwrap_or_default();

@@ -36,6 +36,27 @@ pub fn objection(goal: &Value, members: Members, read: ReadConstraints) -> Optio
     first.and_then(of_stage).or_else(|| of_stage(last))
 }
 
+/// Why a goal can't be reached with this many crashes, in a cluster whose nodes are all running.
+pub fn too_few_crashes(goal: &Value, allowed: u64) -> Option<Text> {
+    let (first, last) = stages(goal);
+    let needed = first.map_or(0, nodes_down).max(nodes_down(last));
+    (needed > allowed).then(|| text!("question-few-crashes", needed, allowed))
+}
+
+/// How many nodes have to be down for a condition to be true.
+fn nodes_down(condition: &Value) -> u64 {
+    match split(condition) {
+        Some(("down", _)) => 1,
+        Some(("down-at-least", count)) => count.as_u64().unwrap_or(0),
+        Some(("any", Value::Array(parts))) => parts.iter().map(nodes_down).min().unwrap_or(0),
+        Some(("all", Value::Array(parts))) => {
+            let names_another = |at: &usize| parts[*at].get("down").is_some() && !parts[..*at].contains(&parts[*at]);
+            parts.iter().map(nodes_down).fold((0..parts.len()).filter(names_another).count() as u64, u64::max)
+        }
+        _ => 0,
+    }
+}
+
 /// A condition without `all`, `any` or `not`, and whether it has to be true or false.
 #[derive(Clone)]
 struct Literal<'a> {

@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 use super::parts::{Cluster, Hint, Move, Statement};
 
 /// The pictures that lessons and stakes can have. The page has a drawing for each.
-pub const PICTURES: [&str; 22] = [
-    "ballot", "bank", "bolt", "book", "box", "cart", "chat", "clock", "coin", "crown", "door", "file", "flask",
+pub const PICTURES: [&str; 24] = [
+    "ballot", "bank", "bolt", "book", "box", "cart", "chat", "clock", "coin", "crown", "cup", "door", "file", "flask", "gift",
     "heart", "key", "lock", "pizza", "ring", "scales", "shop", "sushi", "ticket",
 ];
 

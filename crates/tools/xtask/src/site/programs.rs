@@ -16,7 +16,7 @@ pub const ON_DEMAND: &str = "on-demand";
 const RELEASE: &str = "wasm-release";
 /// The profile of `cargo xtask serve` and of the quick tests.
 const DEVELOP: &str = "wasm-dev";
-/// These passes of wasm-opt gain little and are slow, so only the programs that are split get them.
+/// These passes of wasm-opt gain little and are slow, so only the programs of a first visit get them.
 /// No pass can fold constants, because `crates/tools/split` has to recognize addresses.
 const SLOW_PASSES: [&str; 19] = [
     // These levels run no passes. They make the listed ones prefer small code.
@@ -139,11 +139,7 @@ pub fn release(project: &Project, programs: &[Binary]) -> Result<PathBuf> {
         shell::run(&mut bind(project, program, &linked, &out))?;
         // An earlier build may have split the program.
         let _removed = parts::files(&program.name).map(|file| fs::remove_file(out.join(file)));
-        if parts::gets_split(&program.name) {
-            return shrink(project, &program.name, &out);
-        }
-        let wasm = out.join(&program.files()[1]);
-        copy_without_sections(&wasm, &wasm, |_| true)
+        shrink(project, &program.name, &out)
     };
     step("Binding and shrinking the programs", || shell::side_by_side(programs, finish))?;
     Ok(out)
@@ -181,7 +177,9 @@ fn warn_of_size(name: &str, why: &anyhow::Error) {
 fn shrink(project: &Project, name: &str, out: &Path) -> Result<()> {
     let [wasm, named, stamp] = ["bg.wasm", "named.wasm", "named.hash"].map(|end| out.join(format!("{name}_{end}")));
     let mut shrink = wasm_opt(project);
-    shrink.args(SLOW_PASSES);
+    if parts::gets_split(name) || name.starts_with("engine-board-") {
+        shrink.args(SLOW_PASSES);
+    }
     // This puts similar functions next to each other for gzip. `-Oz` is much slower, and its result is larger after gzip.
     shrink.args(["--reorder-functions-by-name", "--debuginfo"]).arg(&named).arg("--output").arg(&named);
     let mut inputs = Files::default();

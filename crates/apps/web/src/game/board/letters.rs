@@ -12,14 +12,17 @@ use crate::{
     widgets::draw_icon,
 };
 
-/// The letters for one receiver, with the oldest one closest to it.
+/// The letters for one receiver.
 pub fn inbox(node: NodeId, moves: &Moves<'_>, is_formal: bool) -> Html {
     let letters: Vec<_> = moves.frame.letters.iter().filter(|letter| letter.to == node).collect();
     let is_useful = |letter: &&Letter| moves.at(&Place::Letter(letter.name.clone())).any(|offer| offer.is_possible);
     if moves.frame.down.contains(&node) && !letters.is_empty() && !letters.iter().any(is_useful) {
         return html! { <div class="inbox"><p class="pile">{ t!("board-pile", count = letters.len()) }</p></div> };
     }
-    html! { <div class="inbox">{ for letters.into_iter().map(|letter| waiting(letter, moves, is_formal)) }</div> }
+    let place = |(at, letter): (usize, Option<&Letter>)| {
+        letter.map_or_else(|| html! { <div key={at} class="empty-place" /> }, |it| waiting(it, moves, is_formal))
+    };
+    html! { <div class="inbox">{ for moves.places.arrange(node, &letters).into_iter().enumerate().map(place) }</div> }
 }
 
 pub fn envelope(Letter { name, from, to, wording }: &Letter, is_formal: bool) -> Envelope {
@@ -44,7 +47,7 @@ fn waiting(letter: &Letter, moves: &Moves<'_>, is_formal: bool) -> Html {
     let parts = html! {
         <>
             if let Some(offer) = moves.at(&place).find(|offer| offer.verb == Verb::Deliver) {
-                { moves.button(offer, &thing, Some(html! { <>{ content }<span class="sr">{ t!("board-deliver-to", node = *to) }</span></> })) }
+                { moves.button(offer, &thing, Some(html! { <>{ content }<span class="tap-mark">{ draw_icon("hand") }</span><span class="sr">{ t!("board-deliver-to", node = *to) }</span></> })) }
             } else {
                 <div class="sealed" role="img" aria-label={thing.clone()}>{ content }</div>
             }

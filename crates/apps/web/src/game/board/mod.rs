@@ -3,6 +3,7 @@
 mod exhibits;
 mod letters;
 mod moves;
+mod places;
 mod ring;
 mod table;
 
@@ -18,10 +19,11 @@ use quorum_board::{
 use quorum_kernel::NodeId;
 use quorum_scene::i18n::{name, say};
 use yew::{
-    Callback, Html, NodeRef, Properties, classes, component, hook, html, use_effect_with, use_node_ref, use_state,
+    Callback, Html, NodeRef, Properties, classes, component, hook, html, use_effect_with, use_mut_ref, use_node_ref,
+    use_state,
 };
 
-use self::moves::Moves;
+use self::{moves::Moves, places::Places};
 use crate::{
     board::{art, envelope, motion::use_motion},
     platform::{
@@ -62,7 +64,10 @@ pub fn Board(BoardProps { screen, press, on_settled, has_details }: &BoardProps)
     use_effect_with(is_settled, move |is_settled| on_settled.emit(*is_settled));
     let seek = use_autoplay(screen, press, is_settled);
     use_motion(&board);
+    let places = use_mut_ref(Places::default);
     let Some(frame) = screen.frames.get(index) else { return Html::default() };
+    places.borrow_mut().update(frame.letters.iter().map(|letter| (letter.to, letter.name.as_str())));
+    let places = &places.borrow();
 
     let suspects: Vec<NodeId> = match &screen.task {
         Task::Point { harmless } => {
@@ -72,7 +77,8 @@ pub fn Board(BoardProps { screen, press, on_settled, has_details }: &BoardProps)
     };
     let hinted = if let Some(Advice::Winnable { next, .. }) = screen.advice() { next.as_deref() } else { None };
     let blocker = if let Task::Won { blocker, .. } = screen.task { blocker } else { None };
-    let moves = Moves { frame, hinted, suspects: &suspects, blocker, press, is_twin: false, has_details: *has_details };
+    let moves =
+        Moves { frame, places, hinted, suspects: &suspects, blocker, press, is_twin: false, has_details: *has_details };
     let is_gremlins =
         screen.replay.is_some() && matches!(screen.task, Task::Repair { .. } | Task::Write { .. } | Task::Sheet { .. });
     let has = |verb| frame.moves.iter().any(|offer| offer.verb == verb);
@@ -84,6 +90,7 @@ pub fn Board(BoardProps { screen, press, on_settled, has_details }: &BoardProps)
         <div class="footer">
             <>if is_gremlins { { art::gremlin(false) } }</>
             <p role="status">{ narration(frame) }</p>
+            <>if frame.last_move.is_none() && has(Verb::Deliver) { <p class="legend"><span class="tap-mark">{ draw_icon("hand") }</span>{ t!("board-tap-mark") }</p> }</>
             <div class="budget"><>{ moves.budgets() }</><>if are_held { <b>{ t!("board-held") }</b> }</></div>
             <>if can_skip { <div class="transport"><button data-action="skip" aria-label={t!("board-skip")} title={t!("board-skip")} onclick={on_skip}>{ draw_icon("last") }</button></div> }</>
             <>{ for screen.replay.as_ref().map(|replay| transport(replay, &seek)) }</>
@@ -100,6 +107,7 @@ pub fn still(frame: &Frame) -> Html {
         &NodeRef::default(),
         &Moves {
             frame,
+            places: &Places::default(),
             hinted: None,
             suspects: &[],
             blocker: None,

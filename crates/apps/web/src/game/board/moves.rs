@@ -8,6 +8,7 @@ use quorum_kernel::NodeId;
 use quorum_scene::i18n::{name, say};
 use yew::{Callback, Html, classes, html};
 
+use super::places::Places;
 use crate::{
     t,
     widgets::{draw_icon, on_single_click},
@@ -17,6 +18,7 @@ use crate::{
 #[derive(Clone, Copy)]
 pub struct Moves<'a> {
     pub frame: &'a Frame,
+    pub places: &'a Places,
     /// The label of the move that glows.
     pub hinted: Option<&'a str>,
     /// The servers that can be pointed at.

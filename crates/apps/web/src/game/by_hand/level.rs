@@ -21,6 +21,10 @@ use crate::{
 };
 
 pub fn panel(open: OpenRun, screen: Option<Rc<Screen>>) -> Html {
+    // It would solve homework that a student has rebuilt here.
+    if open.files.lesson.student_copy {
+        return html! { <p role="alert">{ t!("search-not-in-class") }</p> };
+    }
     html! { <Styled key="level" file="details.css"><LevelMaker {open} {screen} /></Styled> }
 }
 

@@ -123,12 +123,13 @@ struct ByHandProps {
 #[component]
 fn ByHand(ByHandProps { files, game, first, kept }: &ByHandProps) -> Html {
     use_translation();
-    let layout = use_query().layout;
+    let Query { layout, make_level, .. } = use_query();
     let is_embedded = layout.is_embedded();
     let open = use_open_run(files, game, first, kept.clone(), !is_embedded);
     use_names(files, Some(open.run.step.clone()));
     use_title(&open.run.name);
-    let (tab, overlay, has_details) = (use_state_eq(|| Tab::Rules), use_state_eq(|| None), use_state_eq(|| false));
+    let tab = use_state_eq(|| if make_level { Tab::Level } else { Tab::Rules });
+    let (overlay, has_details) = (use_state_eq(|| None), use_state_eq(|| false));
     let filmed = use_state(|| None::<Rc<Screen>>);
     let (screen, problem) = use_screen(&open, is_embedded);
     let playing = open.clone();

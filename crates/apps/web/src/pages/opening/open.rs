@@ -38,9 +38,9 @@ pub async fn open_files(Opening { opened, outcome, is_grading }: Opening, mut fi
                 }
                 _ => Outcome::Opened(name.clone()),
             };
-            let setter = outcome.setter();
+            let (setter, file) = (outcome.setter(), name.clone());
             let open = Callback::from(move |()| {
-                let (next, route) = add(LATEST.take(), content.clone());
+                let (next, route) = add(LATEST.take(), &file, content.clone());
                 LATEST.set(next.clone());
                 opened.set(next);
                 setter.set(Some(done.clone()));
@@ -55,10 +55,10 @@ pub async fn open_files(Opening { opened, outcome, is_grading }: Opening, mut fi
 }
 
 /// Also returns the page that shows the content.
-fn add(mut opened: OpenedFiles, content: FileContent) -> (OpenedFiles, Route) {
+fn add(mut opened: OpenedFiles, file: &str, content: FileContent) -> (OpenedFiles, Route) {
     opened.count += 1;
     let route = match content {
-        FileContent::Run { lesson: None, json } if let Some(id) = KeptRun::keep_file(&json) => Route::Kept(id),
+        FileContent::Run { lesson: None, json } if let Some(id) = KeptRun::keep_file(file, &json) => Route::Kept(id),
         FileContent::Run { lesson, json } => {
             let route = lesson.map_or(Route::Sandbox(None), Route::Lesson);
             opened.recorded_step = recorded_step(&json);

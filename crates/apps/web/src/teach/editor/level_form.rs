@@ -31,8 +31,8 @@ pub fn level_fields(editor: &Editor, step: usize) -> Option<Html> {
     let budgets = Budgets { verbs: &level.verbs, offered: &offered_verbs(&game, &run), screen: None, on_change };
     let form = LevelForm { editor, game: &game, step, sheet: lesson.sheet_id().unwrap_or_default() };
     let blanks = Vec::from_iter(game.rules().iter().filter(|rule| rule.options.len() > 1));
-    let sandbox =
-        Route::Board(lesson.id.clone()).href() + &Query { step: Some(run.step.clone()), ..Query::default() }.suffix();
+    let sandbox = Route::Board(lesson.id.clone()).href()
+        + &Query { step: Some(run.step.clone()), make_level: true, ..Query::default() }.suffix();
     Some(html! {
         <>
             <Styled file="details.css">{ budgets.draw() }</Styled>

@@ -197,7 +197,7 @@ pub fn DraftList(props: &DraftListProps) -> Html {
             if props.original.is_some() { { when_loaded(&copy, t!("lesson-loading"), offer) } } else {
                 <ol><li>{ t!("editor-how-play") }</li><li>{ t!("editor-how-capture") }</li><li>{ t!("editor-how-write") }</li></ol>
                 <p><a class="btn primary" data-action="open-sandbox" href={Route::Sandbox(None).href()}>{ t!("open-sandbox") }</a></p>
-                <p>{ t!("editor-how-level") }{ " " }<a data-action="make-level" href={Route::by_hand().href()}>{ t!("level-make") }</a></p>
+                <p>{ t!("editor-how-level") }{ " " }<a data-action="make-level" href={Route::by_hand().href() + &Query { make_level: true, ..Query::default() }.suffix()}>{ t!("level-make") }</a></p>
                 <p>{ t!("editor-how-copy") }</p>
             }
             if let Some(why) = &*problem { <p class="lost-ink" role="alert">{ say(why) }</p> }

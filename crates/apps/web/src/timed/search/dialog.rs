@@ -16,6 +16,7 @@ use yew::{
 
 use super::conditions::Vocabulary;
 use crate::{
+    files::allow_searches,
     platform::{Loaded, use_task},
     t,
     timed::run::{Question, QuestionPart, Session, selection::Variant, state::AppAction},
@@ -151,10 +152,11 @@ fn proposed_variant(scene: &Scene, chosen: Option<&Variant>) -> Option<String> {
 /// The dialog. It opens with the search that the [`proposed_variant`] declares, once the engine has returned it.
 #[component]
 pub fn SearchDialog(props: &SearchDialogProps) -> Html {
-    let language = crate::platform::use_translation().languages.spoken.code;
+    let language = crate::platform::use_translation().languages.spoken;
     let (protocol, has_goal) = (props.scene.protocol.clone(), props.has_goal);
-    let vocabulary = use_task(language.clone(), async move {
-        Ok(if has_goal { Some(Vocabulary::fetch(&protocol, &language).await?) } else { None })
+    let vocabulary = use_task(language.code.clone(), async move {
+        allow_searches(&language).await?;
+        Ok(if has_goal { Some(Vocabulary::fetch(&protocol, &language.code).await?) } else { None })
     });
     let declared = use_state(|| None::<Result<Rc<SearchJob>, Text>>);
     let ask = {
@@ -226,16 +228,7 @@ fn SearchForm(props: &SearchFormProps) -> Html {
         });
         move |event: SubmitEvent| {
             event.prevent_default();
-            let job = form.job(&declared, None);
-            let (needed, allowed) = (
-                goal.as_ref().map_or(0, servers_down),
-                job.budget.left(Fault::Crash) as u64 + job.budget.left(Fault::Wipe) as u64,
-            );
-            let starts_whole =
-                form.start == SearchStart::Start || form.start == SearchStart::Declared && job.start.actions.is_empty();
-            if starts_whole && needed > allowed {
-                error.set(Some(quorum_kernel::text!("ask-few-crashes", needed, allowed)));
-            } else if is_valid {
+            if is_valid {
                 if let Some(question) = &question {
                     session.search.notes.borrow_mut().question = question.clone();
                 }
@@ -292,12 +285,6 @@ fn SearchForm(props: &SearchFormProps) -> Html {
             <p class="line"><button class="btn primary" data-action="begin-search" disabled={!is_valid}>{ draw_icon("search") }{ t!("search-begin") }</button></p>
         </form>
     }
-}
-
-/// How many servers have to be down at once for a goal to be reached.
-fn servers_down(goal: &serde_json::Value) -> u64 {
-    let parts = goal["all"].as_array().into_iter().flatten().chain(goal.get("first")).chain(goal.get("later"));
-    parts.map(servers_down).chain(goal["down-at-least"].as_u64()).max().unwrap_or(0)
 }
 
 fn begin(

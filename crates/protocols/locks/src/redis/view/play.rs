@@ -68,9 +68,12 @@ impl Playable for RedisLock {
         text!("locks-board-like")
     }
 
-    fn wording(_: &World<Self>, _: NodeId, message: &Message) -> Wording {
+    fn wording(world: &World<Self>, _: NodeId, message: &Message) -> Wording {
         let (words, fence, thing) = match message {
             Message::Get { .. } => (text!("locks-board-look"), 0, None),
+            Message::Set(Set { nx: true, token, .. }) if let Some(id) = table::id(world, *token) => {
+                (text!("locks-board-set-id", id), 0, Some(KEY))
+            }
             Message::Set(Set { nx: true, .. }) => (text!("locks-board-set-if-free"), 0, Some(KEY)),
             Message::Set(_) => (text!("locks-board-set"), 0, Some(KEY)),
             Message::Answer { outcome: Outcome::Granted { fence }, .. } => {
@@ -82,7 +85,9 @@ impl Playable for RedisLock {
                 (text!("locks-board-extend", seconds = px), 0, Some(KEY))
             }
             Message::Renewed { .. } => (text!("locks-board-renewed"), 0, Some(KEY)),
-            Message::Delete { compare: true, .. } => (text!("locks-board-delete-mine"), 0, None),
+            Message::Delete { token, .. } if let Some(id) = table::id(world, *token) => {
+                (text!("locks-board-delete-id", id), 0, None)
+            }
             Message::Delete { .. } => (text!("locks-board-delete"), 0, None),
             Message::Replicate(snapshot) => {
                 (text!("locks-board-copy"), table::last_token(&snapshot.store), snapshot.store.owner().map(|_| KEY))

@@ -5,7 +5,7 @@ use quorum_board::table::{Column, Exhibit, Lease, Mood, Person, Table, Token};
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
 use crate::redis::{
-    Client, Holding, Key, Note, Phase, Redis, RedisLock, Reply, Role, Stage, State, Store, Timer, Value,
+    self, Client, Holding, Key, Note, Phase, Redis, RedisLock, Reply, Role, Stage, State, Store, Timer, Value,
 };
 
 /// The things that a lesson can give a picture and a name.
@@ -34,6 +34,12 @@ pub fn last_token(store: &Store) -> u32 {
 /// A fencing token as the number on a letter or a key. Without fencing, there's none.
 pub fn era(fence: u32) -> Option<u32> {
     (fence > 0).then_some(fence)
+}
+
+/// The ID in a key, once Redis compares those: “Ada2” for her second attempt.
+pub fn id(world: &World<RedisLock>, redis::Token { client, boot, number }: redis::Token) -> Option<Text> {
+    let attempt = if boot > 1 { format!("{boot}.{number}") } else { number.to_string() };
+    (!world.config().bugs.deletes_anyones).then(|| text!("locks-board-id", person = client, attempt))
 }
 
 /// The time that a client thinks its lock has left. There's nothing to show while keys never expire.
@@ -119,7 +125,9 @@ fn lock_server(world: &World<RedisLock>, node: NodeId) -> Column {
     let status = match role {
         Some(Role::Replica) => Some(text!("locks-board-is-replica")),
         Some(Role::Resting) => Some(text!("locks-board-is-resting")),
-        Some(Role::Master) | None => None,
+        Some(Role::Master) | None => {
+            store.owner().and_then(|token| id(world, token)).map(|id| text!("locks-board-has-id", id))
+        }
     };
     Column { is_leader: config.has_replica() && role == Some(Role::Master), status, exhibits, ..Column::of(node) }
 }

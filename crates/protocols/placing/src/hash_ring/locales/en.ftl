@@ -309,6 +309,7 @@ hash-ring-board-skips = No answer, so I’ll skip { $servers }.
 hash-ring-board-takes-keys = I take { $count } of the keys, from { $servers }.
 hash-ring-board-gives-keys = I give { $count } of the keys to { $servers }.
 hash-ring-board-version = v{ $number }
+hash-ring-board-version-by = v{ $number } { $person }
 hash-ring-board-nothing = nothing
 hash-ring-board-role-handover = handover
 hash-ring-board-role-owner = owner

@@ -283,6 +283,7 @@ hash-ring-board-skips = 没有回应，那就跳过{ $servers }。
 hash-ring-board-takes-keys = 我从{ $servers }接过 { $count } 个键。
 hash-ring-board-gives-keys = 我把 { $count } 个键交给{ $servers }。
 hash-ring-board-version = v{ $number }
+hash-ring-board-version-by = v{ $number } { $person }
 hash-ring-board-nothing = 没有
 hash-ring-board-role-handover = 移交中
 hash-ring-board-role-owner = 所有者

@@ -8,7 +8,7 @@ use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::sample;
 use crate::hash_ring::{
-    Call, Change, HashRing, Item, Message, Nodes, Note, Phase, Reply, Request, State, VIEW_COORDINATOR, Write,
+    Call, Change, HashRing, Item, Message, Nodes, Note, Phase, Reply, Request, State, VIEW_COORDINATOR, Version, Write,
     spec::explain,
 };
 
@@ -92,6 +92,19 @@ fn cell(world: &World<HashRing>, past: &[TraceEvent<HashRing>], node: NodeId, ke
         TraceEvent::Wrote { node: writer, write, .. } if *writer == node => written_item(write, key),
         _ => None,
     });
+    let is_tied = |own: &Item| {
+        let mut all = past.iter().filter_map(|event| match event {
+            TraceEvent::Sent { message: Message::Store { item, .. }, .. } => Some(item.version),
+            _ => None,
+        });
+        all.any(|other| other.number == own.version.number && other != own.version)
+    };
+    // The writer breaks a tie between two versions with one number.
+    let token = |item: &Item| {
+        let Version { number, client, .. } = item.version;
+        let words = is_tied(item).then(|| text!("hash-ring-board-version-by", number, person = client));
+        Token { words: words.or(token(item).words), ..token(item) }
+    };
     match world.node(node).disk.items.get(key) {
         Some(item) => {
             // Replacing an older value is routine. Only a step back is worth showing.
