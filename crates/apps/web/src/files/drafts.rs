@@ -2,19 +2,18 @@
 
 use quorum_lesson::Bundle;
 
-use crate::platform::browser::{keep_storage, storage};
+use crate::platform::browser::{keep_storage, keys_in, storage, store, stored};
 
 const PREFIX: &str = "quorum.draft.";
 
 pub fn load_draft(id: &str) -> Option<Bundle> {
-    serde_json::from_str(&storage()?.get_item(&format!("{PREFIX}{id}")).ok()??).ok()
+    serde_json::from_str(&stored(&format!("{PREFIX}{id}"))?).ok()
 }
 
 /// Returns false if the browser refuses.
 pub fn save_draft(id: &str, bundle: &Bundle) -> bool {
     keep_storage();
-    let save = || storage()?.set_item(&format!("{PREFIX}{id}"), &serde_json::to_string(bundle).ok()?).ok();
-    save().is_some()
+    serde_json::to_string(bundle).is_ok_and(|json| store(&format!("{PREFIX}{id}"), &json))
 }
 
 pub fn delete_draft(id: &str) {
@@ -23,7 +22,5 @@ pub fn delete_draft(id: &str) {
 
 /// The IDs of all drafts.
 pub fn draft_ids() -> Vec<String> {
-    let Some(storage) = storage() else { return Vec::new() };
-    let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?);
-    keys.filter_map(|key| key.strip_prefix(PREFIX).map(str::to_owned)).collect()
+    keys_in(storage(), PREFIX).iter().map(|key| key[PREFIX.len()..].to_owned()).collect()
 }

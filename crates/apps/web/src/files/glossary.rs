@@ -5,10 +5,9 @@ use std::rc::Rc;
 use quorum_kernel::Text;
 use quorum_lesson::{Glossary, LessonFault};
 use quorum_scene::i18n::ENGLISH;
-use wasm_bindgen_futures::spawn_local;
-use yew::{hook, use_effect_with, use_state};
+use yew::hook;
 
-use crate::platform::{Loaded, fetch_text};
+use crate::platform::{Loaded, fetch_text, use_refreshed};
 
 /// The glossary, and what is wrong with its translation.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,15 +38,9 @@ pub async fn fetch_glossary(language: &str) -> Result<LoadedGlossary, Text> {
 /// The glossary in a language, fetched when the language changes. Without a language, it waits.
 #[hook]
 pub fn use_glossary(language: Option<&str>) -> Loaded<LoadedGlossary> {
-    let glossary = use_state(|| Loaded::Loading);
-    {
-        let glossary = glossary.clone();
-        use_effect_with(language.map(str::to_owned), move |language| {
-            let Some(language) = language.clone() else { return };
-            spawn_local(async move {
-                glossary.set(fetch_glossary(&language).await.map_or_else(Loaded::Failed, Loaded::Ready));
-            });
-        });
-    }
-    (*glossary).clone()
+    let language = language.map(str::to_owned);
+    use_refreshed(language.clone(), async move {
+        let Some(language) = language else { return std::future::pending().await };
+        fetch_glossary(&language).await
+    })
 }

@@ -9,7 +9,14 @@ use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_mut_ref, use_state};
 
 use super::{drafts::load_draft, earlier_progress, load_progress, stored_name};
-use crate::platform::{Loaded, fetch_text, pack, query::Query, route::Route, use_translation};
+use crate::platform::{
+    Loaded,
+    browser::{keys_in, tab_storage},
+    fetch_text, pack,
+    query::Query,
+    route::Route,
+    unpack, use_refreshed, use_translation,
+};
 
 /// Fetches the site's curriculum.
 ///
@@ -127,6 +134,12 @@ impl LessonFiles {
         Self::read(&lesson.id, bundle, origin, ENGLISH)
     }
 
+    /// Like [`LessonFiles::unhosted`], for a link's payload.
+    pub async fn unpack(payload: &str, origin: LessonOrigin) -> Result<Self, Text> {
+        let json = unpack(payload).await.map_err(|_| Text::new("lesson-bad-link"))?;
+        Self::unhosted(Rc::new(Bundle::new(json)), origin)
+    }
+
     /// Switches from English to another language, if there's a complete translation.
     #[must_use]
     pub fn in_language(self, language: &Language) -> Self {
@@ -212,18 +225,13 @@ impl LessonFiles {
     }
 }
 
-fn tab_storage() -> Option<web_sys::Storage> {
-    gloo::utils::window().session_storage().ok()?
-}
-
 /// How the keys begin under which the tab keeps an edition's unfinished puzzle.
 pub fn attempt_prefix(stored_name: &str) -> String {
     format!("quorum.attempt.{stored_name} ")
 }
 
 fn has_attempt(stored_name: &str) -> bool {
-    let (Some(storage), prefix) = (tab_storage(), attempt_prefix(stored_name)) else { return false };
-    (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?).any(|key| key.starts_with(&prefix))
+    !keys_in(tab_storage(), &attempt_prefix(stored_name)).is_empty()
 }
 
 fn tab_key(lesson: &str) -> String {
@@ -240,33 +248,30 @@ pub fn use_lesson_files(id: &str, wanted: Query) -> Loaded<LessonFiles> {
     // The last request, and whether the page already shows that lesson.
     let last_request = use_mut_ref(|| (None, false));
     let language = use_translation().languages.spoken;
-    {
-        let files = files.clone();
-        use_effect_with((id.to_owned(), language), move |(id, language)| {
-            let (id, language) = (id.clone(), language.clone());
-            let request = Some((id.clone(), language.code.clone()));
-            let (before, shown) = last_request.borrow().clone();
-            let stays = shown && before.is_some_and(|(before, _)| before == id);
-            last_request.replace((request.clone(), stays));
-            if !stays {
-                files.set(Loaded::Loading);
+    let setter = files.setter();
+    use_effect_with((id.to_owned(), language), move |request| {
+        let (id, language) = request.clone();
+        let request = Some((id.clone(), language.code.clone()));
+        let (before, shown) = last_request.borrow().clone();
+        let stays = shown && before.is_some_and(|(before, _)| before == id);
+        last_request.replace((request.clone(), stays));
+        if !stays {
+            setter.set(Loaded::Loading);
+        }
+        spawn_local(async move {
+            let mut fetched = LessonFiles::fetch(&id, &language).await;
+            if let Ok(current) = fetched {
+                let edition = *edition.borrow_mut().get_or_insert_with(|| current.edition_for(wanted.step.as_deref()));
+                fetched = current.in_edition(edition, &language).await;
             }
-            spawn_local(async move {
-                let mut fetched = LessonFiles::fetch(&id, &language).await;
-                if let Ok(current) = fetched {
-                    let edition =
-                        *edition.borrow_mut().get_or_insert_with(|| current.edition_for(wanted.step.as_deref()));
-                    fetched = current.in_edition(edition, &language).await;
-                }
-                let mut last_request = last_request.borrow_mut();
-                // If a translation can't be loaded, the open run has to stay.
-                if last_request.0 == request && (fetched.is_ok() || !last_request.1) {
-                    last_request.1 = fetched.is_ok();
-                    files.set(fetched.map_or_else(Loaded::Failed, Loaded::Ready));
-                }
-            });
+            let mut last_request = last_request.borrow_mut();
+            // If a translation can't be loaded, the open run has to stay.
+            if last_request.0 == request && (fetched.is_ok() || !last_request.1) {
+                last_request.1 = fetched.is_ok();
+                setter.set(fetched.map_or_else(Loaded::Failed, Loaded::Ready));
+            }
         });
-    }
+    });
     (*files).clone()
 }
 
@@ -274,24 +279,18 @@ pub fn use_lesson_files(id: &str, wanted: Query) -> Loaded<LessonFiles> {
 /// leaves out those that haven't loaded.
 #[hook]
 pub fn use_lessons_after(id: &str) -> Vec<LessonFiles> {
-    let after = use_state(Vec::new);
-    let language = use_translation().languages.spoken;
-    {
-        let after = after.clone();
-        use_effect_with((id.to_owned(), language), move |(id, language)| {
-            let (id, language) = (id.clone(), language.clone());
-            spawn_local(async move {
-                let Ok(curriculum) = fetch_curriculum().await else { return };
-                let in_track = curriculum.next(&id, super::track::chosen_track().as_deref());
-                let continues_path = curriculum.path.split_last().is_some_and(|(_, earlier)| earlier.contains(&id));
-                let on_path = curriculum.next(&id, None).filter(|next| continues_path && Some(*next) != in_track);
-                let mut lessons = Vec::new();
-                for next in on_path.into_iter().chain(in_track) {
-                    lessons.extend(LessonFiles::fetch(next, &language).await.ok());
-                }
-                after.set(lessons);
-            });
-        });
-    }
-    (*after).clone()
+    let (id, language) = (id.to_owned(), use_translation().languages.spoken);
+    let after = use_refreshed((id.clone(), language.clone()), async move {
+        // The lessons in the last language are better than none.
+        let Ok(curriculum) = fetch_curriculum().await else { return std::future::pending().await };
+        let in_track = curriculum.next(&id, super::track::chosen_track().as_deref());
+        let continues_path = curriculum.path.split_last().is_some_and(|(_, earlier)| earlier.contains(&id));
+        let on_path = curriculum.next(&id, None).filter(|next| continues_path && Some(*next) != in_track);
+        let mut lessons = Vec::new();
+        for next in on_path.into_iter().chain(in_track) {
+            lessons.extend(LessonFiles::fetch(next, &language).await.ok());
+        }
+        Ok(lessons)
+    });
+    after.ready().cloned().unwrap_or_default()
 }

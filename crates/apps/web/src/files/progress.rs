@@ -11,7 +11,7 @@ use quorum_kernel::Text;
 use quorum_lesson::{HandIn, ProgressFile, SavedProgress, StorageChange};
 use yew::{hook, use_effect_with, use_state_eq};
 
-use crate::platform::browser::storage;
+use crate::platform::browser::{keys_in, storage, store, stored};
 
 /// Suffixes for the keys of copies, tried in order.
 const BACKUP_SUFFIXES: [&str; 4] = ["", "-2", "-3", "-4"];
@@ -61,10 +61,6 @@ fn work_key(lesson: &str) -> String {
     format!("quorum.work.{lesson}")
 }
 
-fn stored(key: &str) -> Option<String> {
-    storage()?.get_item(key).ok().flatten()
-}
-
 /// Loads the progress in a lesson with these steps. It's empty if nothing is stored.
 ///
 /// # Errors
@@ -105,7 +101,7 @@ pub fn save_work(work: &HandIn) -> Result<(), NotSaved> {
 }
 
 fn put(key: &str, text: &str) -> Result<(), NotSaved> {
-    storage().and_then(|storage| storage.set_item(key, text).ok()).ok_or(NotSaved)
+    store(key, text).then_some(()).ok_or(NotSaved)
 }
 
 /// Copies an entry that can't be read to a free key.
@@ -124,10 +120,7 @@ fn back_up(key: &str) -> Result<(), NotSaved> {
 
 /// The progress, work and code in all lessons.
 pub fn export_progress() -> ProgressFile {
-    let keys = storage().into_iter().flat_map(|storage| {
-        (0..storage.length().unwrap_or(0)).filter_map(move |index| storage.key(index).ok().flatten())
-    });
-    ProgressFile::new(keys.filter_map(|key| stored(&key).map(|text| (key, text))))
+    ProgressFile::new(keys_in(storage(), "").into_iter().filter_map(|key| stored(&key).map(|text| (key, text))))
 }
 
 /// Adds a file's content to the storage. Returns the message for the learner.
@@ -179,13 +172,10 @@ pub fn is_first_warning() -> bool {
 #[hook]
 pub fn use_storage_changes() -> u32 {
     let changes = use_state_eq(|| 0);
-    {
-        let changes = changes.clone();
-        use_effect_with(*changes, move |count| {
-            let next = count + 1;
-            let listener = EventListener::new(&window(), "storage", move |_| changes.set(next));
-            move || drop(listener)
-        });
-    }
+    let setter = changes.setter();
+    use_effect_with(*changes, move |&count| {
+        let listener = EventListener::new(&window(), "storage", move |_| setter.set(count + 1));
+        move || drop(listener)
+    });
     *changes
 }

@@ -1,6 +1,6 @@
 //! What one tab remembers about a game, so that a reload loses nothing. It's never the record of any progress.
 
-use web_sys::Storage;
+use crate::platform::browser::{keys_in, tab_storage};
 
 /// One thing that the tab remembers. Without storage, it remembers nothing, and the game can still be played.
 pub struct TabEntry(String);
@@ -12,29 +12,23 @@ impl TabEntry {
     }
 
     pub fn get(&self) -> Option<String> {
-        storage()?.get_item(&self.0).ok()?
+        tab_storage()?.get_item(&self.0).ok()?
     }
 
     pub fn set(&self, text: &str) {
-        let _unsaved = storage().map(|storage| storage.set_item(&self.0, text));
+        let _unsaved = tab_storage().map(|storage| storage.set_item(&self.0, text));
     }
 
     pub fn remove(&self) {
-        let _missing = storage().map(|storage| storage.remove_item(&self.0));
+        let _missing = tab_storage().map(|storage| storage.remove_item(&self.0));
     }
 }
 
 /// Removes all of a lesson's entries.
 pub fn forget_in_tab(lesson: &str) {
-    let Some(storage) = storage() else { return };
-    let keys: Vec<_> = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?).collect();
-    keys.into_iter().filter(|key| key.starts_with(&prefix(lesson))).for_each(|key| TabEntry(key).remove());
+    keys_in(tab_storage(), &prefix(lesson)).into_iter().for_each(|key| TabEntry(key).remove());
 }
 
 fn prefix(lesson: &str) -> String {
     format!("quorum.board.{lesson} ")
-}
-
-fn storage() -> Option<Storage> {
-    gloo::utils::window().session_storage().ok()?
 }

@@ -2,11 +2,11 @@
 
 use quorum_lesson::TRACK_KEY;
 
-use crate::platform::browser::storage;
+use crate::platform::browser::{storage, stored};
 
 /// The ID of the chosen track. The site may no longer have it.
 pub fn chosen_track() -> Option<String> {
-    storage()?.get_item(TRACK_KEY).ok()?
+    stored(TRACK_KEY)
 }
 
 /// Remembers a track, or that the learner wants all lessons.

@@ -9,7 +9,7 @@ use super::{
     LessonFiles,
     progress::{forget_progress, load_work, save_work, stored_name},
 };
-use crate::platform::browser::storage;
+use crate::platform::browser::stored;
 
 /// Longer code can't be tested, and could make a hand-in too large.
 const CODE_BYTES_MAX: usize = 64 << 10;
@@ -60,7 +60,7 @@ impl Work {
     pub fn code(&self, files: &LessonFiles, step: &str) -> Option<String> {
         let unsaved = self.unsaved_code.borrow().iter().find(|(other, _)| other == step).map(|(_, code)| code.clone());
         let key = format!("quorum.{}.{}.{step}", if files.is_hosted() { "code" } else { "other-code" }, self.lesson);
-        unsaved.or_else(|| storage()?.get_item(&key).ok()?).filter(|code| code.len() <= CODE_BYTES_MAX)
+        unsaved.or_else(|| stored(&key)).filter(|code| code.len() <= CODE_BYTES_MAX)
     }
 
     /// Deletes the lesson's progress and work. An assignment keeps the record of the help that the student has had.

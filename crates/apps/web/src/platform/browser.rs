@@ -5,9 +5,12 @@ use quorum_kernel::Text;
 use quorum_scene::saved::check_is_text;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure, prelude::wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{DataTransfer, Element, FileList};
+use web_sys::{Element, Storage};
 
-pub use script::{char_width, keep_in_view, keep_storage, select_text, show_fault};
+pub use script::{
+    can_pack, char_width, deflate, has_files, inflate, keep, keep_in_view, keep_storage, save_diagram, save_text,
+    select_text, show_fault,
+};
 
 mod script {
     use js_sys::Promise;
@@ -17,7 +20,9 @@ mod script {
     #[wasm_bindgen(module = "/src/platform/browser.js")]
     extern "C" {
         pub fn can_pack() -> bool;
+        /// Compresses bytes with raw deflate.
         pub fn deflate(bytes: &[u8]) -> Promise;
+        /// Fails if the bytes are damaged. It stops without a result at `max_bytes`, so a small link can't fill the memory.
         pub fn inflate(bytes: &[u8], max_bytes: f64) -> Promise;
         pub fn read_files(source: &JsValue, max_bytes: f64) -> Promise;
         pub fn files_request(kind: &str, paths: js_sys::Array, files: js_sys::Array) -> Promise;
@@ -26,17 +31,22 @@ mod script {
         /// Asks the browser, once, not to delete the storage when it needs room.
         pub fn keep_storage();
         pub fn storage_risk() -> Promise;
+        /// Whether files are being dragged, not text or a link.
         pub fn has_files(transfer: &JsValue) -> bool;
         pub fn copy(text: &str) -> Promise;
         /// The width of a character in the page's font, in pixels.
         pub fn char_width(character: char, size: f64, bold: bool) -> f64;
+        /// Stores the recording that the error screen offers to save if the engine breaks.
         pub fn keep(json: &str);
         /// Focuses a text field and selects its content.
         pub fn select_text(field: Option<web_sys::Node>);
         /// Scrolls a list to its row that matches `selector`, before the next frame is painted. The page itself doesn't move.
         pub fn keep_in_view(list: Option<web_sys::Node>, selector: &str);
         pub fn after_layout(element: &Element, run: JsValue);
+        /// Downloads a text as a file.
         pub fn save_text(name: &str, text: &str);
+        /// Downloads the visible part of the space-time diagram: as a PNG file, or else as an SVG file. `name` doesn't have
+        /// an extension.
         pub fn save_diagram(area: &Element, name: &str, as_picture: bool);
     }
 }
@@ -68,44 +78,6 @@ pub fn after_layout(element: &Element, run: impl FnOnce() + 'static) {
     script::after_layout(element, Closure::once_into_js(run));
 }
 
-/// Why bytes couldn't be compressed or decompressed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StreamFault {
-    /// The browser doesn't support compression.
-    Missing,
-    /// The bytes aren't valid compressed data.
-    Damaged,
-    /// The decompressed data is over the limit.
-    TooLong,
-}
-
-/// Compresses bytes with raw deflate.
-///
-/// # Errors
-/// [`StreamFault::Missing`] if the browser is too old.
-pub async fn deflate(bytes: &[u8]) -> Result<Vec<u8>, StreamFault> {
-    if !script::can_pack() {
-        return Err(StreamFault::Missing);
-    }
-    to_bytes(JsFuture::from(script::deflate(bytes)).await)
-}
-
-/// Decompresses raw deflate data to at most `max_bytes`.
-///
-/// # Errors
-/// Any [`StreamFault`]. Decompression stops at the limit, so a small link can't fill the memory.
-pub async fn inflate(bytes: &[u8], max_bytes: usize) -> Result<Vec<u8>, StreamFault> {
-    if !script::can_pack() {
-        return Err(StreamFault::Missing);
-    }
-    to_bytes(JsFuture::from(script::inflate(bytes, max_bytes as f64)).await)
-}
-
-fn to_bytes(answer: Result<JsValue, JsValue>) -> Result<Vec<u8>, StreamFault> {
-    let bytes = answer.map_err(|_| StreamFault::Damaged)?;
-    bytes.dyn_into::<Uint8Array>().map(|bytes| bytes.to_vec()).map_err(|_| StreamFault::TooLong)
-}
-
 /// A file that was dropped or picked.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GivenFile {
@@ -118,21 +90,10 @@ pub struct GivenFile {
     pub source: JsValue,
 }
 
-/// Where files come from.
-pub enum Source {
-    /// Files that were dropped on the page.
-    Drop(DataTransfer),
-    /// Files that were chosen in a file picker.
-    Picker(FileList),
-}
-
-/// Reads files of up to `max_bytes` each, also from folders. The result is `None` if there are too many, or if one can't
-/// be read. Reading starts at once, because the list of files is empty after its event.
-pub fn read_files(source: &Source, max_bytes: usize) -> impl Future<Output = Option<Vec<GivenFile>>> + use<> {
-    let source: &JsValue = match source {
-        Source::Drop(transfer) => transfer,
-        Source::Picker(files) => files,
-    };
+/// Reads the files of a drop's `DataTransfer` or a picker's `FileList`, also from folders, up to `max_bytes` each. The
+/// result is `None` if there are too many, or if one can't be read. Reading starts at once, because the list of files is
+/// empty after its event.
+pub fn read_files(source: &JsValue, max_bytes: usize) -> impl Future<Output = Option<Vec<GivenFile>>> + use<> {
     let read = JsFuture::from(script::read_files(source, (max_bytes + 1) as f64));
     let to_file = move |parts: JsValue| {
         let parts: Array = parts.dyn_into().ok()?;
@@ -164,33 +125,33 @@ pub async fn storage_risk() -> Option<String> {
     JsFuture::from(script::storage_risk()).await.ok()?.as_string()
 }
 
-/// Whether files are being dragged, not text or a link.
-pub fn has_files(transfer: Option<&DataTransfer>) -> bool {
-    script::has_files(&transfer.map_or(JsValue::NULL, |transfer| transfer.clone().into()))
-}
-
 /// Copies text to the clipboard. Returns false if the browser refuses.
 pub async fn copy(text: &str) -> bool {
     JsFuture::from(script::copy(text)).await.is_ok()
 }
 
-/// Stores the recording that the error screen offers to save if the engine breaks.
-pub fn keep(json: &str) {
-    script::keep(json);
-}
-
-/// Downloads a text as a file.
-pub fn save_text(name: &str, text: &str) {
-    script::save_text(name, text);
-}
-
-/// Downloads the visible part of the space-time diagram: as a PNG file, or else as an SVG file. `name` doesn't have an
-/// extension.
-pub fn save_diagram(area: &Element, name: &str, as_picture: bool) {
-    script::save_diagram(area, name, as_picture);
-}
-
 /// The browser's storage, or `None` if the browser forbids it.
-pub fn storage() -> Option<web_sys::Storage> {
-    gloo::utils::window().local_storage().ok().flatten()
+pub fn storage() -> Option<Storage> {
+    gloo::utils::window().local_storage().ok()?
+}
+
+/// The same for the storage that only lasts as long as the tab.
+pub fn tab_storage() -> Option<Storage> {
+    gloo::utils::window().session_storage().ok()?
+}
+
+pub fn stored(key: &str) -> Option<String> {
+    storage()?.get_item(key).ok()?
+}
+
+/// Returns false if the browser refuses.
+pub fn store(key: &str, text: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
+}
+
+/// The keys in a storage that start with `prefix`.
+pub fn keys_in(storage: Option<Storage>, prefix: &str) -> Vec<String> {
+    let Some(storage) = storage else { return Vec::new() };
+    let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?);
+    keys.filter(|key| key.starts_with(prefix)).collect()
 }

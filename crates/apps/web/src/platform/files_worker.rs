@@ -1,8 +1,5 @@
 //! The connection to the worker that reads histories, hand-ins, rosters and other encodings than UTF-8 (`crates/core/files`).
 
-use std::{cell::RefCell, rc::Rc};
-
-use futures_channel::oneshot;
 use quorum_kernel::Text;
 use quorum_scene::{HistoryView, Roster};
 use serde::de::DeserializeOwned;
@@ -10,7 +7,7 @@ use wasm_bindgen::JsCast;
 
 use super::{
     browser::{GivenFile, files_request},
-    worker::Worker,
+    worker::Answers,
 };
 
 /// A file's name, and the hand-in as JSON or why it can't be read.
@@ -47,20 +44,13 @@ pub async fn convert_encodings(files: &mut [GivenFile], max_bytes: usize) {
 }
 
 async fn ask<T: DeserializeOwned>(kind: &str, files: &[GivenFile]) -> Result<T, Text> {
+    serde_json::from_str(&send(kind, files).await?).map_err(|_| Text::new("teach-no-worker"))?
+}
+
+async fn send(kind: &str, files: &[GivenFile]) -> Result<String, Text> {
     let request = files_request(kind, files).await.ok_or_else(|| Text::new("file-too-many"))?;
-    let waiting = Rc::new(RefCell::new(None::<oneshot::Sender<String>>));
-    let next = || {
-        let (sender, message) = oneshot::channel();
-        waiting.replace(Some(sender));
-        message
-    };
-    let (receiving, failing) = (waiting.clone(), waiting.clone());
-    let receive = move |message| drop(receiving.take().map(|waiting| waiting.send(message)));
-    let answer = async {
-        let worker = Worker::load("engine.js?files", |data| data.as_string(), receive, move |_| drop(failing.take()))?;
-        next().await.ok()?;
-        worker.send_value(&request);
-        serde_json::from_str(&next().await.ok()?).ok()
-    };
-    answer.await.unwrap_or_else(|| Err(Text::new("teach-no-worker")))
+    let (answers, failed) = (Answers::default(), || Text::new("teach-no-worker"));
+    let worker = answers.load("engine.js?files", |data| data.as_string()).await.ok_or_else(failed)?;
+    worker.send_value(&request);
+    answers.next().await.ok_or_else(failed)
 }

@@ -7,8 +7,13 @@ use quorum_scene::i18n::{Catalog, ENGLISH, Language, SHORT_TRANSLATION, language
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::{Callback, Reducible, UseReducerDispatcher, hook, use_context, use_effect_with, use_reducer_eq};
 
-use super::{browser::storage, fetch::fetch_text};
+use super::{
+    browser::{store, stored},
+    fetch::fetch_text,
+    site,
+};
 
+/// The storage key for the code of the language that the reader has chosen.
 const LANGUAGE: &str = "quorum.language";
 
 /// All languages and the current one.
@@ -30,8 +35,8 @@ impl Default for Languages {
     fn default() -> Self {
         let english = Language::english();
         let is_translated =
-            stored().or_else(|| preferred().into_iter().next()).is_some_and(|code| !code.starts_with(ENGLISH));
-        let waiting = is_translated || crate::platform::site::is_in_development();
+            stored(LANGUAGE).or_else(|| preferred().into_iter().next()).is_some_and(|code| !code.starts_with(ENGLISH));
+        let waiting = is_translated || site::is_in_development();
         Self { all: Rc::new([english.clone()]), spoken: english, problem: None, waiting, loads: 0 }
     }
 }
@@ -66,46 +71,36 @@ impl Reducible for Languages {
     }
 }
 
-/// The code of the language that the reader chose earlier. `None` if there's no choice or no storage.
-fn stored() -> Option<String> {
-    storage()?.get_item(LANGUAGE).ok().flatten()
-}
-
 /// The languages, and the dispatcher that changes them. Only for the root component. All others call [`use_translation`].
 #[hook]
 pub fn use_languages() -> (Languages, UseReducerDispatcher<Languages>) {
     let state = use_reducer_eq(Languages::default);
     let dispatch = state.dispatcher();
-    use_effect_with((), {
-        let dispatch = dispatch.clone();
-        move |()| {
-            spawn_local(async move {
-                // Without the list, the page stays in English, which is built in. That's only a problem if the reader
-                // chose another language.
-                let text = match fetch_text("locales/languages.json").await {
-                    Err(_) if stored().is_none() => return finish_switch(Language::english(), None, &dispatch),
-                    text => text,
-                };
-                match text.and_then(|text| languages(&text)) {
-                    Ok(all) => {
-                        let wanted = pick(&all, framed().or_else(stored).as_deref(), &preferred()).clone();
-                        dispatch.dispatch(LanguageAction::Listed(all));
-                        load_first_language(wanted, &dispatch).await;
-                    }
-                    Err(why) => dispatch.dispatch(LanguageAction::Failed(why)),
-                }
-            });
-        }
-    });
-    ((*state).clone(), dispatch)
+    use_effect_with((), move |()| spawn_local(load_list(dispatch)));
+    ((*state).clone(), state.dispatcher())
+}
+
+/// Loads the list of languages, and then the reader's own.
+async fn load_list(dispatch: UseReducerDispatcher<Languages>) {
+    // Without the list, the page stays in English, which is built in. That's only a problem if the reader chose another
+    // language.
+    let text = match fetch_text("locales/languages.json").await {
+        Err(_) if stored(LANGUAGE).is_none() => return finish_switch(Language::english(), None, &dispatch),
+        text => text,
+    };
+    let all = match text.and_then(|text| languages(&text)) {
+        Ok(all) => all,
+        Err(why) => return dispatch.dispatch(LanguageAction::Failed(why)),
+    };
+    let wanted = pick(&all, framed().or_else(|| stored(LANGUAGE)).as_deref(), &preferred()).clone();
+    dispatch.dispatch(LanguageAction::Listed(all));
+    load_first_language(wanted, &dispatch).await;
 }
 
 /// Switches to the language with this code and remembers the choice.
 pub fn choose(code: &str, all: &[Language], dispatch: &UseReducerDispatcher<Languages>) {
     let Some(wanted) = all.iter().find(|language| language.code == code).cloned() else { return };
-    if let Some(storage) = storage() {
-        let _forgotten = storage.set_item(LANGUAGE, code);
-    }
+    store(LANGUAGE, code);
     let dispatch = dispatch.clone();
     spawn_local(async move {
         load_language(wanted, &dispatch).await;
@@ -121,7 +116,7 @@ async fn load_first_language(language: Language, dispatch: &UseReducerDispatcher
     let is_short = load_language(language.clone(), dispatch).await;
     if is_short {
         let turn = CHOICES.get();
-        let _due = JsFuture::from(crate::platform::site::whole_program_is_loaded()).await;
+        let _due = JsFuture::from(site::whole_program_is_loaded()).await;
         if CHOICES.get() == turn {
             load_language(language, dispatch).await;
         }
@@ -134,9 +129,9 @@ async fn load_language(language: Language, dispatch: &UseReducerDispatcher<Langu
     let turn = CHOICES.get() + 1;
     CHOICES.set(turn);
     // A development server has the English text as a file too, so that an edit shows without a compiler.
-    if language.code == ENGLISH && !crate::platform::site::is_in_development() {
+    if language.code == ENGLISH && !site::is_in_development() {
         set_language(None);
-        crate::platform::site::share_translation("");
+        site::share_translation("");
         finish_switch(language, None, dispatch);
         return false;
     }
@@ -152,7 +147,7 @@ async fn load_language(language: Language, dispatch: &UseReducerDispatcher<Langu
                 text.with("why", first.why.clone()).with("n", broken.len())
             });
             set_language(Some(catalog));
-            crate::platform::site::share_translation(&text);
+            site::share_translation(&text);
             finish_switch(language, problem, dispatch);
         }
         Err(why) => dispatch.dispatch(LanguageAction::Failed(why)),

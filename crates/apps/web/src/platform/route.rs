@@ -3,11 +3,15 @@
 
 use std::cell::Cell;
 
-use gloo::events::{EventListener, EventListenerOptions};
+use gloo::{events::EventListener, utils::window};
 use quorum_protocol_list::family_of;
-use yew::{hook, use_effect_with, use_state_eq};
+use yew::{hook, use_state_eq};
 
-use super::{query::Query, site};
+use super::{
+    listeners::{intercept, use_listeners},
+    query::Query,
+    site,
+};
 
 /// The page that an address leads to.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -153,7 +157,7 @@ pub fn rename_page(route: &Route) {
 }
 
 fn current() -> (Route, Query, u32) {
-    let url = gloo::utils::window().location().href().unwrap_or_default();
+    let url = window().location().href().unwrap_or_default();
     (Route::of_url(&url), Query::parse(&url), RENAMES.get())
 }
 
@@ -162,28 +166,24 @@ fn current() -> (Route, Query, u32) {
 #[hook]
 pub fn use_route() -> (Route, Query, u32) {
     let route = use_state_eq(current);
-    {
-        let route = route.clone();
-        use_effect_with((), move |()| {
-            // The reader may have gone back between the first render and this effect.
-            route.set(current());
-            let window = gloo::utils::window();
-            let listener = EventListener::new(&window, "popstate", move |_| {
-                route.set(current());
-                gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
-            });
-            let options = EventListenerOptions::enable_prevent_default();
-            let links = EventListener::new_with_options(&window, "click", options, |event| {
-                let Some(url) = site::clicked_link(event) else { return };
-                let route = Route::of_url(&url);
-                if route != Route::Missing {
-                    event.prevent_default();
-                    site::navigate(&(route.href() + &Query::parse(&url).suffix()));
-                }
-            });
-            move || drop((listener, links))
+    let setter = route.setter();
+    use_listeners(Box::new(move || {
+        // The reader may have gone back between the first render and this effect.
+        setter.set(current());
+        let moves = EventListener::new(&window(), "popstate", move |_| {
+            setter.set(current());
+            window().scroll_to_with_x_and_y(0.0, 0.0);
         });
-    }
+        let links = intercept(&window(), "click", |event| {
+            let Some(url) = site::clicked_link(event) else { return };
+            let route = Route::of_url(&url);
+            if route != Route::Missing {
+                event.prevent_default();
+                site::navigate(&(route.href() + &Query::parse(&url).suffix()));
+            }
+        });
+        vec![moves, links]
+    }));
     (*route).clone()
 }
 

@@ -1,10 +1,12 @@
 //! Runs asynchronous work for as long as a component needs its result.
 
-use std::{future::poll_fn, pin::Pin, task::Poll};
+use std::{any::Any, future::poll_fn, pin::Pin, rc::Rc, task::Poll};
 
 use futures_channel::oneshot;
 use quorum_kernel::Text;
-use yew::{hook, use_effect_with, use_state};
+use yew::{Hook, HookContext, hook, use_effect_with, use_state};
+
+use super::on_demand::Task;
 
 /// Something that has to be loaded first.
 #[derive(Clone, Debug, PartialEq)]
@@ -15,18 +17,74 @@ pub enum Loaded<T> {
     Ready(T),
 }
 
+impl<T> Loaded<T> {
+    pub fn ready(&self) -> Option<&T> {
+        if let Self::Ready(result) = self { Some(result) } else { None }
+    }
+}
+
 /// Runs `task` at the start and whenever `key` changes. An outdated task is dropped, which also stops its workers.
+pub fn use_task<T: Clone + 'static>(
+    key: impl PartialEq + 'static,
+    task: impl Future<Output = Result<T, Text>> + 'static,
+) -> TaskHook<T> {
+    TaskHook { key: Key::new(key), task: Box::pin(task), keeps_result: false }
+}
+
+/// Like [`use_task`], but the last result stays until the next task is done.
+pub fn use_refreshed<T: Clone + 'static>(
+    key: impl PartialEq + 'static,
+    task: impl Future<Output = Result<T, Text>> + 'static,
+) -> TaskHook<T> {
+    TaskHook { keeps_result: true, ..use_task(key, task) }
+}
+
+/// It doesn't have the types of its key and its task, because each would add a copy of the hook to the download.
+pub struct TaskHook<T> {
+    key: Key,
+    task: Task<Result<T, Text>>,
+    keeps_result: bool,
+}
+
+impl<T: Clone + 'static> Hook for TaskHook<T> {
+    type Output = Loaded<T>;
+
+    fn run(self, context: &mut HookContext) -> Loaded<T> {
+        let mut task = self.task;
+        let task = poll_fn(move |context| task.as_mut().poll(context).map_ok(|result| Rc::new(result) as Rc<dyn Any>));
+        match use_any_task(self.key, Box::pin(task), self.keeps_result).run(context) {
+            Loaded::Loading => Loaded::Loading,
+            Loaded::Failed(why) => Loaded::Failed(why),
+            Loaded::Ready(result) => result.downcast_ref().cloned().map_or(Loaded::Loading, Loaded::Ready),
+        }
+    }
+}
+
+struct Key {
+    value: Box<dyn Any>,
+    equals: fn(&dyn Any, &dyn Any) -> bool,
+}
+
+impl Key {
+    fn new<K: PartialEq + 'static>(key: K) -> Self {
+        Self { value: Box::new(key), equals: |a, b| a.downcast_ref::<K>() == b.downcast_ref::<K>() }
+    }
+}
+
+impl PartialEq for Key {
+    fn eq(&self, other: &Self) -> bool {
+        (self.equals)(&*self.value, &*other.value)
+    }
+}
+
 #[hook]
-pub fn use_task<K, T, F>(key: K, task: F) -> Loaded<T>
-where
-    K: PartialEq + 'static,
-    T: Clone + 'static,
-    F: Future<Output = Result<T, Text>> + 'static,
-{
+fn use_any_task(key: Key, task: Task<Result<Rc<dyn Any>, Text>>, keeps_result: bool) -> Loaded<Rc<dyn Any>> {
     let state = use_state(|| Loaded::Loading);
     let setter = state.setter();
     use_effect_with(key, move |_| {
-        setter.set(Loaded::Loading);
+        if !keeps_result {
+            setter.set(Loaded::Loading);
+        }
         let running = spawn(Box::pin(async move { setter.set(task.await.map_or_else(Loaded::Failed, Loaded::Ready)) }));
         move || drop(running)
     });
@@ -34,7 +92,7 @@ where
 }
 
 /// Runs a task until it's done, or until the result of this function is dropped.
-fn spawn(mut task: Pin<Box<dyn Future<Output = ()>>>) -> oneshot::Sender<()> {
+fn spawn(mut task: Task<()>) -> oneshot::Sender<()> {
     let (running, mut canceled) = oneshot::channel();
     wasm_bindgen_futures::spawn_local(poll_fn(move |context| match Pin::new(&mut canceled).poll(context) {
         Poll::Ready(_) => Poll::Ready(()),

@@ -1,5 +1,8 @@
 //! Runs our WebAssembly programs in web workers.
 
+use std::{cell::RefCell, rc::Rc};
+
+use futures_channel::oneshot;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{Event, MessageEvent};
 
@@ -24,16 +27,20 @@ impl Worker {
         loader: &str,
         read: impl Fn(JsValue) -> Option<T> + 'static,
         receive: impl Fn(T) + 'static,
-        fail: impl Fn(&str) + Clone + 'static,
+        fail: impl Fn(&str) + 'static,
     ) -> Option<Self> {
+        Self::start(loader, Box::new(move |data| read(data).map(&receive).is_some()), Rc::new(fail))
+    }
+
+    /// `receive` returns false if it can't decode a message.
+    fn start(loader: &str, receive: Box<dyn Fn(JsValue) -> bool>, fail: Rc<dyn Fn(&str)>) -> Option<Self> {
         let worker = crate::platform::site::start_worker(loader).ok()?;
-        let on_message = {
-            let fail = fail.clone();
-            Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| match read(event.data()) {
-                Some(message) => receive(message),
-                None => fail("A message can't be decoded."),
-            })
-        };
+        let failing = fail.clone();
+        let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
+            if !receive(event.data()) {
+                failing("A message can't be decoded.");
+            }
+        });
         let on_error = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
             // The page itself still works, so it mustn't show its error screen.
             event.prevent_default();
@@ -59,5 +66,31 @@ impl Worker {
     pub fn send_value(&self, value: &JsValue) {
         // If the worker is broken, its error handler has already reported it.
         let _broken = self.worker.post_message(value);
+    }
+}
+
+/// Waits for the messages of a worker that answers one request at a time.
+#[derive(Clone, Default)]
+pub struct Answers(Rc<RefCell<Option<oneshot::Sender<String>>>>);
+
+impl Answers {
+    /// Loads a program, and waits for its first message, which says that it's ready.
+    pub async fn load(&self, loader: &str, read: fn(JsValue) -> Option<String>) -> Option<Worker> {
+        let (receiving, failing) = (self.0.clone(), self.0.clone());
+        let receive = move |message| drop(receiving.take().map(|waiting| waiting.send(message)));
+        let worker = Worker::load(loader, read, receive, move |_| drop(failing.take()))?;
+        self.next().await.and(Some(worker))
+    }
+
+    /// `None` if the worker breaks, or after [`Answers::give_up`].
+    pub async fn next(&self) -> Option<String> {
+        let (sender, message) = oneshot::channel();
+        self.0.replace(Some(sender));
+        message.await.ok()
+    }
+
+    /// Returns whether an answer was still missing.
+    pub fn give_up(&self) -> bool {
+        self.0.take().is_some()
     }
 }

@@ -22,23 +22,18 @@ pub fn CopyField(props: &CopyFieldProps) -> Html {
     crate::platform::use_translation();
     let CopyFieldProps { name, label, text } = props;
     let (field, status) = (use_node_ref(), use_state(String::new));
-    let onfocus = {
-        let field = field.clone();
-        move |_| select_text(field.get())
-    };
-    let onclick = {
-        let (status, text, field) = (status.clone(), text.clone(), field.clone());
-        move |_| {
-            let (status, text, field) = (status.clone(), text.clone(), field.clone());
-            spawn_local(async move {
-                if copy(&text).await {
-                    status.set(t!("share-copied"));
-                } else {
-                    select_text(field.get());
-                    status.set(t!("share-by-hand"));
-                }
-            });
-        }
+    let (focused, copied) = (field.clone(), (status.setter(), text.clone(), field.clone()));
+    let onfocus = move |_| select_text(focused.get());
+    let onclick = move |_| {
+        let (status, text, field) = copied.clone();
+        spawn_local(async move {
+            if copy(&text).await {
+                status.set(t!("share-copied"));
+            } else {
+                select_text(field.get());
+                status.set(t!("share-by-hand"));
+            }
+        });
     };
     let (id, rows) = (format!("field-{name}"), text.lines().count().min(12));
     html! {

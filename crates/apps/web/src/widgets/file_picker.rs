@@ -1,13 +1,14 @@
 //! The button that opens files, for people who can't or don't want to drop them on the page.
 
-use web_sys::{FileList, HtmlInputElement};
+use wasm_bindgen::JsValue;
+use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html, use_context};
 
 use super::draw_icon;
 use crate::t;
 
-/// Opens the files from a file picker.
-pub type OpenFiles = Callback<FileList>;
+/// Opens the files in a picker's `FileList` or in a drop's `DataTransfer`.
+pub type OpenFiles = Callback<JsValue>;
 
 #[derive(Properties, PartialEq)]
 pub struct FilePickerProps {
@@ -26,7 +27,7 @@ pub fn FilePicker(props: &FilePickerProps) -> Html {
     let onchange = move |event: Event| {
         let input = event.target_unchecked_into::<HtmlInputElement>();
         if let Some(files) = input.files() {
-            open.emit(files);
+            open.emit(files.into());
             // Otherwise, choosing the same file again would do nothing.
             input.set_value("");
             on_pick.emit(());

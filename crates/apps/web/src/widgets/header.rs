@@ -4,7 +4,7 @@ use quorum_scene::i18n::Language;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 
-use super::draw_icon;
+use super::{draw_icon, icon::icon_button};
 use crate::{
     platform::{CurrentLanguage, route::Route, use_theme, use_translation},
     t,
@@ -21,6 +21,7 @@ pub struct Crumb {
 #[derive(Properties, PartialEq)]
 pub struct HeaderProps {
     /// The name of the page, or `None` on the start page.
+    #[prop_or_default]
     pub crumb: Option<Crumb>,
     /// The page's own buttons.
     #[prop_or_default]
@@ -54,6 +55,11 @@ pub fn Header(props: &HeaderProps) -> Html {
     }
 }
 
+/// A page that only has the header and its `main` element.
+pub fn plain_page(main: Html) -> Html {
+    html! { <div class="notice"><Header />{ main }</div> }
+}
+
 /// The site's search. `www/index.html` loads it, and it adds its results after the label.
 pub fn search_field() -> Html {
     html! {
@@ -66,9 +72,7 @@ pub fn search_field() -> Html {
 /// The button that switches between the light and the dark theme.
 pub fn theme_button(is_dark: bool, flip: Callback<()>) -> Html {
     let words = if is_dark { t!("theme-to-light") } else { t!("theme-to-dark") };
-    html! {
-        <button class="icon-btn" data-action="theme" aria-label={words.clone()} title={words} onclick={move |_| flip.emit(())}>{ draw_icon("theme") }</button>
-    }
+    icon_button("theme", "theme", words, flip.reform(|_| ()))
 }
 
 /// The language menu, if there's more than one language.

@@ -5,13 +5,18 @@ use quorum_kernel::{
     inspect::{Glyph, Icon as RoleIcon, Look, Tone},
 };
 use quorum_scene::{EventIcon, NodeStatus, NodeView};
-use yew::{Html, html};
+use yew::{Callback, Html, MouseEvent, html};
 
 /// Draws an icon of 16 px in the color of the text. Its ID in the sprite is `i-` followed by `name`.
 pub fn draw_icon(name: &str) -> Html {
     html! {
         <svg class="i" viewBox="0 0 16 16" aria-hidden="true"><use href={format!("#i-{name}")} /></svg>
     }
+}
+
+/// A button with only an icon. `words` are its label and its tooltip.
+pub fn icon_button(action: &'static str, icon: &str, words: String, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button class="icon-btn" data-action={action} aria-label={words.clone()} title={words} {onclick}>{ draw_icon(icon) }</button> }
 }
 
 /// Draws the shape of a message in its color, to use in a line of text.

@@ -1,6 +1,6 @@
 //! Shows something that has to be loaded or computed first.
 
-use quorum_scene::i18n::say;
+use quorum_scene::{Text, i18n::say};
 use yew::{Html, html};
 
 use crate::platform::Loaded;
@@ -9,9 +9,14 @@ use crate::platform::Loaded;
 pub fn when_loaded<T>(loaded: &Loaded<T>, waiting: String, draw: impl FnOnce(&T) -> Html) -> Html {
     match loaded {
         Loaded::Loading => message("status", None, waiting),
-        Loaded::Failed(why) => message("alert", Some("lost-ink"), say(why)),
+        Loaded::Failed(why) => alert(why),
         Loaded::Ready(result) => draw(result),
     }
+}
+
+/// Says why something has failed.
+pub fn alert(why: &Text) -> Html {
+    message("alert", Some("lost-ink"), say(why))
 }
 
 fn message(role: &'static str, class: Option<&'static str>, text: String) -> Html {

@@ -2,21 +2,23 @@
 //! never interrupted.
 
 use gloo::{events::EventListener, utils::window};
-use yew::{Html, component, html, use_effect_with, use_force_update};
+use yew::{Html, component, html, use_force_update};
 
 use super::draw_icon;
-use crate::{platform::site, t};
+use crate::{
+    platform::{site, use_listeners},
+    t,
+};
 
 #[component]
 pub fn Offline() -> Html {
     crate::platform::use_translation();
     let redraw = use_force_update();
-    use_effect_with((), move |()| {
+    use_listeners(Box::new(move || {
         // The state can have changed since the first render.
         redraw.force_update();
-        let listener = EventListener::new(&window(), "quorum-offline", move |_| redraw.force_update());
-        move || drop(listener)
-    });
+        vec![EventListener::new(&window(), "quorum-offline", move |_| redraw.force_update())]
+    }));
     let Some(state) = site::offline_state() else { return Html::default() };
     let status = match state.as_str() {
         "downloading" => t!("offline-downloading"),

@@ -13,7 +13,7 @@ use crate::{
     files::KeptRun,
     platform::{browser::save_text, fetch_text, query::Query, route::Route, use_task, use_translation},
     t,
-    widgets::{FilePicker, Modal, Styled, draw_icon, when_loaded},
+    widgets::{FilePicker, Modal, Styled, icon::icon_button, when_loaded},
 };
 
 /// The runs that the site offers.
@@ -55,6 +55,7 @@ pub fn RunsDialog(RunsDialogProps { on_close }: &RunsDialogProps) -> Html {
             KeptRun::delete(&entry.0);
             deleted.set([&deleted[..], std::slice::from_ref(&*entry)].concat());
         };
+        let download = move |_| export(&exported.1.name, &exported.1.json);
         let date = js_sys::Date::new(&(1_000.0 * run.changed as f64).into());
         let changed = String::from(date.to_locale_string(&language, &wasm_bindgen::JsValue::UNDEFINED));
         html! {
@@ -65,9 +66,8 @@ pub fn RunsDialog(RunsDialogProps { on_close }: &RunsDialogProps) -> Html {
                 }
                 <small>{ changed }</small>
                 { link(Route::Kept(id), t!("runs-open").into()) }
-                <button class="icon-btn" data-action="export-run" aria-label={t!("runs-export")} title={t!("runs-export")}
-                    onclick={move |_| export(&exported.1.name, &exported.1.json)}>{ draw_icon("download") }</button>
-                <button class="icon-btn" data-action="delete-run" aria-label={t!("editor-delete")} title={t!("editor-delete")} onclick={delete}>{ draw_icon("wipe") }</button>
+                { icon_button("export-run", "download", t!("runs-export"), download.into()) }
+                { icon_button("delete-run", "wipe", t!("editor-delete"), delete.into()) }
             </li>
         }
     };

@@ -22,9 +22,7 @@ pub fn toast_with(problem: Option<&Problem>, button: Html, on_dismiss: &Callback
                     <span class="lost-ink">{ draw_icon("close") }</span>
                     <p>{ say(&problem.text) }</p>
                     { button }
-                    <button class="icon-btn" aria-label={t!("dismiss")} onclick={on_dismiss.reform(|_| ())}>
-                        { draw_icon("close") }
-                    </button>
+                    { dismiss_button(on_dismiss) }
                 </div>
             }
         </div>
@@ -37,7 +35,7 @@ pub fn success_toast(text: &Text, on_dismiss: &Callback<()>) -> Html {
         <div class="toast-place" role="alert">
             <div class="toast">
                 <p>{ say(text) }</p>
-                <button class="icon-btn" aria-label={t!("dismiss")} onclick={on_dismiss.reform(|_| ())}>{ draw_icon("close") }</button>
+                { dismiss_button(on_dismiss) }
             </div>
         </div>
     }
@@ -50,7 +48,7 @@ pub fn replaced_toast(on_undo: &Callback<()>, on_dismiss: &Callback<()>) -> Html
             <div class="toast" data-replaced="">
                 <p>{ t!("cluster-replaced") }</p>
                 <button class="btn small" data-action="undo" aria-label={t!("cluster-undo")} onclick={on_undo.reform(|_| ())}>{ t!("undo") }</button>
-                <button class="icon-btn" aria-label={t!("dismiss")} onclick={on_dismiss.reform(|_| ())}>{ draw_icon("close") }</button>
+                { dismiss_button(on_dismiss) }
             </div>
         </div>
     }
@@ -67,7 +65,11 @@ pub fn departed(words: &Text, on_dismiss: Callback<()>) -> Html {
         <div class="departed" role="status" data-departure="">
             { draw_icon("help") }
             <p>{ say(words) }</p>
-            <button class="icon-btn" aria-label={t!("dismiss")} onclick={on_dismiss.reform(|_| ())}>{ draw_icon("close") }</button>
+            { dismiss_button(&on_dismiss) }
         </div>
     }
+}
+
+fn dismiss_button(on_dismiss: &Callback<()>) -> Html {
+    html! { <button class="icon-btn" aria-label={t!("dismiss")} onclick={on_dismiss.reform(|_| ())}>{ draw_icon("close") }</button> }
 }

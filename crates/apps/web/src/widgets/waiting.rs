@@ -6,7 +6,7 @@ use yew::{Callback, Html, Properties, component, html, use_state};
 use crate::{
     platform::{Loaded, on_demand::OnDemand, use_task, use_translation},
     t,
-    widgets::{Crumb, Header, Styled, success_toast, toast_with, when_loaded},
+    widgets::{Styled, plain_page, success_toast, toast_with, when_loaded},
 };
 
 /// Draws a whole page. A new `key` starts it again.
@@ -47,15 +47,12 @@ fn Waiting(WaitingProps { code, role }: &WaitingProps) -> Html {
         html! { <button class="btn small" data-action="download-again" {onclick}>{ t!("part-again") }</button> };
     let problem = if let Loaded::Failed(text) = &loaded { Some(text.clone()) } else { None };
     (code.run)().unwrap_or_else(|| match (role, problem) {
-        (Role::Page, problem) => html! {
-            <div class="notice">
-                <Header crumb={None::<Crumb>} />
-                <main data-loading={problem.is_none().then_some("")}>
-                    { when_loaded(&loaded, t!("part-loading"), |()| Html::default()) }
-                    if problem.is_some() { <p>{ try_again }</p> }
-                </main>
-            </div>
-        },
+        (Role::Page, problem) => plain_page(html! {
+            <main data-loading={problem.is_none().then_some("")}>
+                { when_loaded(&loaded, t!("part-loading"), |()| Html::default()) }
+                if problem.is_some() { <p>{ try_again }</p> }
+            </main>
+        }),
         (Role::Pane, None) => {
             html! { <div class="canvas waiting delayed" role="status" data-loading="">{ t!("part-loading") }</div> }
         }

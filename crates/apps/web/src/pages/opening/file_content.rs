@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_kernel::Text;
+use quorum_kernel::{Arg, Text};
 use quorum_lesson::{BoardRun, Bundle, HandIn, ProgressFile, misnamed};
 use quorum_scene::{Command, LessonSource, RECORDING_BYTES_MAX, recorded_lesson, saved::strict_json};
 
@@ -45,21 +45,18 @@ impl From<Text> for Refusal {
 pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(String, FileContent), Refusal> {
     if let [GivenFile { path, text: Ok(text), is_too_long: false, .. }] = files
         && !is_grading
-        && ProgressFile::is_in(text)
     {
-        return Ok((path.clone(), FileContent::Progress(ProgressFile::parse(text)?)));
-    }
-    // The sandbox says what's wrong with a damaged one, and the run that it replaces is kept.
-    if let [GivenFile { path, text: Ok(text), is_too_long: false, .. }] = files
-        && !is_grading
-        && BoardRun::is_in(text)
-    {
-        return Ok((path.clone(), FileContent::Run { lesson: None, json: text.clone() }));
+        if ProgressFile::is_in(text) {
+            return Ok((path.clone(), FileContent::Progress(ProgressFile::parse(text)?)));
+        }
+        // The sandbox says what's wrong with a damaged one, and the run that it replaces is kept.
+        if BoardRun::is_in(text) {
+            return Ok((path.clone(), FileContent::Run { lesson: None, json: text.clone() }));
+        }
     }
     let lesson = files.iter().find(|file| name_of(file) == "lesson.json").or(files.iter().find(|file| is_lesson(file)));
     // If there's any hand-in, all files are. Otherwise, a student could hand in an easier lesson to be graded with.
-    let is_hand_in = |file: &GivenFile| file.text.as_deref().is_ok_and(HandIn::is_in);
-    let has_zip = files.iter().any(|file| file.path.to_lowercase().ends_with(".zip"));
+    let has_zip = files.iter().any(is_zip);
     if let Some(first) =
         files.first().filter(|_| files.iter().any(is_hand_in) || (is_grading || has_zip) && lesson.is_none())
     {
@@ -74,15 +71,13 @@ pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(Stri
     }
     let json = strict_json(text_of(main)?).into_owned();
     if lesson.is_none() && !["\"scenario\"", "\"format\""].iter().any(|name| has_field(&json, name)) {
-        let refusal = Text::new("file-refused").with("file", main.path.as_str());
-        return Err(refusal.with("why", Text::new("file-unknown")).into());
+        return Err(refusal(main, Text::new("file-unknown").into()).into());
     }
     let bundle = lesson.map(|main| bundle(main, files)).transpose()?;
     let refused = |why: Text| {
         // The message would say twice that the lesson can't be opened.
         let inner = why.args.iter().find(|_| why.id == "problem-lesson").map(|(_, inner)| inner.clone());
-        let refusal = Text::new("file-refused").with("file", main.path.as_str());
-        Refusal(refusal.with("why", inner.unwrap_or_else(|| why.into())), bundle.clone())
+        Refusal(refusal(main, inner.unwrap_or_else(|| why.into())), bundle.clone())
     };
     let (command, content) = if let Some(bundle) = &bundle {
         let files = LessonFiles::unhosted(bundle.clone(), LessonOrigin::File).map_err(refused)?;
@@ -100,6 +95,14 @@ pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(Stri
 
 fn name_of(file: &GivenFile) -> &str {
     file.path.rsplit('/').next().unwrap_or_default()
+}
+
+pub fn is_hand_in(file: &GivenFile) -> bool {
+    file.text.as_deref().is_ok_and(HandIn::is_in)
+}
+
+pub fn is_zip(file: &GivenFile) -> bool {
+    file.path.to_lowercase().ends_with(".zip")
 }
 
 /// Whether a file is meant as a lesson, even if it isn't valid JSON.
@@ -150,7 +153,9 @@ fn text_of(file: &GivenFile) -> Result<&str, Text> {
     if file.is_too_long {
         return Err(Text::new("file-too-long").with("file", file.path.as_str()).with("mb", (FILE_MAX >> 20) as u32));
     }
-    file.text
-        .as_deref()
-        .map_err(|why| Text::new("file-refused").with("file", file.path.as_str()).with("why", why.clone()))
+    file.text.as_deref().map_err(|why| refusal(file, why.clone().into()))
+}
+
+fn refusal(file: &GivenFile, why: Arg) -> Text {
+    Text::new("file-refused").with("file", file.path.as_str()).with("why", why)
 }

@@ -8,12 +8,11 @@ mod state;
 
 use std::rc::Rc;
 
-use gloo::events::{EventListener, EventListenerOptions};
 use quorum_kernel::Text;
 use quorum_scene::RECORDING_BYTES_MAX;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{DragEvent, FileList};
+use web_sys::DragEvent;
 use yew::{Callback, UseStateHandle, hook, use_callback, use_effect_with, use_mut_ref, use_state, use_state_eq};
 
 pub use self::state::Outcome;
@@ -24,9 +23,11 @@ use self::{
 use crate::{
     files::OpenedFiles,
     platform::{
-        browser::{GivenFile, Source, has_files, read_files},
+        browser::{GivenFile, has_files, read_files},
+        intercept,
         on_demand::{Task, on_demand},
         route::Route,
+        use_listeners,
     },
     widgets::OpenFiles,
 };
@@ -71,91 +72,56 @@ pub fn use_files(route: &Route) -> Files {
             });
         })
     };
-    let on_source = {
-        let on_files = on_files.clone();
-        use_callback((), move |source: Rc<Source>, ()| {
-            let (read, on_files) = (read_files(&source, RECORDING_BYTES_MAX), on_files.clone());
-            spawn_local(async move { on_files.emit(read.await) });
-        })
-    };
-    let clear_hand_ins = {
-        let opened = opened.clone();
-        Callback::from(move |()| {
-            LATEST.set(OpenedFiles { hand_ins: Rc::default(), roster: None, ..latest() });
-            opened.set(latest());
-        })
-    };
-    {
+    let picked = on_files.clone();
+    let open = use_callback((), move |source: JsValue, ()| {
+        let (read, on_files) = (read_files(&source, RECORDING_BYTES_MAX), picked.clone());
+        spawn_local(async move { on_files.emit(read.await) });
+    });
+    let (cleared, closed) = (opened.setter(), opened.setter());
+    let clear_hand_ins = Callback::from(move |()| {
+        LATEST.set(OpenedFiles { hand_ins: Rc::default(), roster: None, ..latest() });
+        cleared.set(latest());
+    });
+    use_effect_with(route.clone(), move |route| {
+        let before = current.replace(route.clone());
+        if let Route::Grades(Some(_)) = route {
+            let (path, link) = (crate::t!("grades-link"), route.href().replace("%20", ""));
+            let file = GivenFile { path, source: link.as_str().into(), text: Ok(link), is_too_long: false };
+            on_files.emit(Some(vec![file]));
+        }
         // Leaving the page closes an opened run, so that coming back starts a fresh one.
-        let opened = opened.clone();
-        use_effect_with(route.clone(), move |route| {
-            let before = current.replace(route.clone());
-            if let Route::Grades(Some(_)) = route {
-                let (path, link) = (crate::t!("grades-link"), route.href().replace("%20", ""));
-                on_files.emit(Some(vec![GivenFile {
-                    path,
-                    source: link.as_str().into(),
-                    text: Ok(link),
-                    is_too_long: false,
-                }]));
-            }
-            if before != *route && latest().run_at(&before).is_some() {
-                LATEST.with_borrow_mut(|latest| latest.run = None);
-                opened.set(latest());
-            }
-        });
-    }
-    use_drop(on_source.clone(), dragging.clone());
-    let open = use_callback(on_source, |files: FileList, on_source| on_source.emit(Rc::new(Source::Picker(files))));
+        if before != *route && latest().run_at(&before).is_some() {
+            LATEST.with_borrow_mut(|latest| latest.run = None);
+            closed.set(latest());
+        }
+    });
+    use_drop(open.clone(), dragging.clone());
     Files { opened, outcome, dragging: *dragging, open, clear_hand_ins }
 }
 
 /// Listens for dropped files. Without this, the browser would leave the page and open the file instead.
 #[hook]
-fn use_drop(on_source: Callback<Rc<Source>>, dragging: UseStateHandle<bool>) {
-    use_effect_with((), move |()| {
-        let listen = |kind: &'static str, then: Box<dyn Fn(&DragEvent)>| {
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&gloo::utils::window(), kind, options, move |event| {
-                if let Some(event) = event.dyn_ref::<DragEvent>() {
-                    then(event);
-                }
-            })
-        };
-        let over = {
-            let dragging = dragging.clone();
-            listen(
-                "dragover",
-                Box::new(move |event| {
-                    if has_files(event.data_transfer().as_ref()) {
-                        event.prevent_default();
-                        dragging.set(true);
-                    }
-                }),
-            )
-        };
-        let leave = {
-            let dragging = dragging.clone();
+fn use_drop(open: OpenFiles, dragging: UseStateHandle<bool>) {
+    let react = move |event: &web_sys::Event| {
+        let Some(event) = event.dyn_ref::<DragEvent>() else { return };
+        let files = event.data_transfer().filter(|transfer| has_files(transfer));
+        match event.type_().as_str() {
+            "dragover" if files.is_some() => {
+                event.prevent_default();
+                dragging.set(true);
+            }
             // Without a related target, the pointer has left the page.
-            listen(
-                "dragleave",
-                Box::new(move |event| {
-                    if event.related_target().is_none() {
-                        dragging.set(false);
-                    }
-                }),
-            )
-        };
-        let drop_files = listen(
-            "drop",
-            Box::new(move |event| {
+            "dragleave" if event.related_target().is_none() => dragging.set(false),
+            "drop" => {
                 dragging.set(false);
-                if let Some(transfer) = event.data_transfer().filter(|transfer| has_files(Some(transfer))) {
+                if let Some(files) = files {
                     event.prevent_default();
-                    on_source.emit(Rc::new(Source::Drop(transfer)));
+                    open.emit(files.into());
                 }
-            }),
-        );
-        move || drop((over, leave, drop_files))
-    });
+            }
+            _ => {}
+        }
+    };
+    let listen = move |kind| intercept(&gloo::utils::window(), kind, react.clone());
+    use_listeners(Box::new(move || ["dragover", "dragleave", "drop"].map(listen).into()));
 }

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use quorum_kernel::{Arg, Text};
-use quorum_lesson::HandIn;
 use quorum_scene::is_upload;
 
+use super::file_content::{is_hand_in, is_zip};
 use crate::{
     files::RosterFile,
     platform::{browser::GivenFile, files_worker::read_roster},
@@ -13,7 +13,7 @@ use crate::{
 
 /// Removes the roster from the files and reads it. Outside of the grading page, it has to come with hand-ins.
 pub async fn take_roster(files: &mut Vec<GivenFile>, is_grading: bool) -> Result<Option<RosterFile>, Text> {
-    if !is_grading && !files.iter().any(|file| is_hand_in(file) || file.path.to_lowercase().ends_with(".zip")) {
+    if !is_grading && !files.iter().any(|file| is_hand_in(file) || is_zip(file)) {
         return Ok(None);
     }
     match &files.extract_if(.., |file| is_roster(file)).collect::<Vec<_>>()[..] {
@@ -24,10 +24,6 @@ pub async fn take_roster(files: &mut Vec<GivenFile>, is_grading: bool) -> Result
         },
         several => Err(Text::new("roster-several").with("files", several.iter().map(|it| &*it.path).collect::<Arg>())),
     }
-}
-
-fn is_hand_in(file: &GivenFile) -> bool {
-    file.text.as_deref().is_ok_and(HandIn::is_in)
 }
 
 /// A file in a folder, or with a name from a course system, could be a student's. So it's never the roster.
