@@ -23,7 +23,7 @@ pub use self::{
     menu::{ScreenMenu, home_link, menu_item},
     name_form::NameForm,
     next::{LessonsAfter, NextEngine},
-    notices::{fallback_link, lesson_failed, lesson_loading, notice, run_failed},
+    notices::{dead_end, fallback_link, lesson_failed, lesson_loading, notice, run_failed},
     prose::ProseRenderer,
     start_over::confirm_start_over,
     storage_risk::StorageRisk,

@@ -1,10 +1,15 @@
 //! The form that asks for a student's name.
 
 use quorum_lesson::{NAME_MAX, clean_name};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, Properties, SubmitEvent, TargetCast, UseStateHandle, component, html, use_state};
 
-use crate::{files::Work, t};
+use crate::{
+    files::Work,
+    platform::{on_demand::on_demand, site, use_task},
+    t,
+};
 
 pub fn name_field(typed: &UseStateHandle<String>, readonly: bool) -> Html {
     let setter = typed.setter();
@@ -21,13 +26,24 @@ pub struct NameFormProps {
     /// The lesson's ID.
     pub lesson: String,
     pub work: Work,
+    /// Whether to download the screen and the views of a lesson with a clock while the student types.
+    pub downloads_ahead: bool,
 }
 
 /// Asks for the student's name before a lesson in which the name decides the seed.
 #[component]
 pub fn NameForm(props: &NameFormProps) -> Html {
     crate::platform::use_translation();
-    let typed = use_state(String::new);
+    let (typed, downloads_ahead) = (use_state(String::new), props.downloads_ahead);
+    // If that fails, opening them tries again.
+    use_task((), async move {
+        if downloads_ahead {
+            let _is_loaded = JsFuture::from(site::whole_program_is_loaded()).await;
+            (on_demand!(timed => Html::default()).download)().await?;
+            (on_demand!(details => Html::default()).download)().await?;
+        }
+        Ok(())
+    });
     let (work, name) = (props.work.clone(), clean_name(&typed));
     let disabled = name.is_empty();
     let onsubmit = move |event: SubmitEvent| {

@@ -3,24 +3,23 @@
 use quorum_scene::{Text, i18n::say};
 use yew::{Html, html};
 
-use crate::{
-    platform::route::Route,
-    t,
-    widgets::{Crumb, Header},
-};
+use crate::{platform::route::Route, t, widgets::plain_page};
 
 pub fn lesson_loading() -> Html {
-    html! {
-        <div class="notice"><Header crumb={None::<Crumb>} /><main role="status" data-loading=""><p>{ t!("lesson-loading") }</p></main></div>
-    }
+    plain_page(html! { <main role="status" data-loading=""><p>{ t!("lesson-loading") }</p></main> })
 }
 
 pub fn lesson_failed(why: &Text) -> Html {
-    notice(t!("lesson-lost"), say(why), html! { <p><a class="btn" href="#/">{ t!("all-lessons") }</a></p> })
+    dead_end(t!("lesson-lost"), say(why))
+}
+
+/// A notice that only leads back to the start page.
+pub fn dead_end(title: String, text: String) -> Html {
+    notice(title, text, html! { <p><a class="btn" href="#/">{ t!("all-lessons") }</a></p> })
 }
 
 pub fn notice(title: String, text: String, action: Html) -> Html {
-    html! { <div class="notice"><Header crumb={None::<Crumb>} /><main><h1>{ title }</h1><p>{ text }</p>{ action }</main></div> }
+    plain_page(html! { <main><h1>{ title }</h1><p>{ text }</p>{ action }</main> })
 }
 
 /// A link to the lesson or the sandbox, for when the run can't be opened.
@@ -34,14 +33,11 @@ pub fn fallback_link(lesson: Option<Route>) -> Html {
 
 /// The page for a run that can't be opened.
 pub fn run_failed(why: &Text, lesson: Option<Route>) -> Html {
-    html! {
-        <div class="notice">
-            <Header crumb={None::<Crumb>} />
-            <main>
-                <h1>{ t!("shared-lost") }</h1>
-                <p role="alert">{ say(why) }</p>
-                <p class="line">{ fallback_link(lesson) }<a class="btn" href="#/">{ t!("all-lessons") }</a></p>
-            </main>
-        </div>
-    }
+    plain_page(html! {
+        <main>
+            <h1>{ t!("shared-lost") }</h1>
+            <p role="alert">{ say(why) }</p>
+            <p class="line">{ fallback_link(lesson) }<a class="btn" href="#/">{ t!("all-lessons") }</a></p>
+        </main>
+    })
 }

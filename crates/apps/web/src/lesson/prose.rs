@@ -69,11 +69,9 @@ impl ProseRenderer {
             Inline::Strong(text) => html! { <b>{ self.inlines(text) }</b> },
             Inline::Break => html! { <br /> },
             // Links within this site open in the same tab. Other sites open in a new one and get no access to ours.
-            Inline::Link { href, text } if href.starts_with("#/") => {
-                html! { <a href={href.clone()}>{ self.inlines(text) }</a> }
-            }
             Inline::Link { href, text } => {
-                html! { <a href={href.clone()} rel="noopener noreferrer" target="_blank">{ self.inlines(text) }</a> }
+                let (rel, target) = (!href.starts_with("#/")).then_some(("noopener noreferrer", "_blank")).unzip();
+                html! { <a href={href.clone()} {rel} {target}>{ self.inlines(text) }</a> }
             }
             Inline::Node(id) => html! { <b>{ name(id) }</b> },
             Inline::Kind(kind) => self.kind(kind),

@@ -3,17 +3,17 @@
 
 use std::{cell::RefCell, rc::Rc};
 
-use gloo::{
-    events::{EventListener, EventListenerOptions},
-    timers::callback::Timeout,
-};
+use gloo::timers::callback::Timeout;
 use quorum_lesson::Term;
 use quorum_scene::i18n::ENGLISH;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
-use yew::{Html, Properties, component, html, use_effect_with};
+use yew::{Html, Properties, component, html};
 
-use crate::{platform::route::Route, t};
+use crate::{
+    platform::{find, intercept, route::Route, use_listeners},
+    t,
+};
 
 /// How long the pointer has to rest on a term. With a shorter time, definitions would flicker while the pointer crosses
 /// the text.
@@ -42,16 +42,14 @@ pub struct DefinitionsProps {
 #[component]
 pub fn Definitions(props: &DefinitionsProps) -> Html {
     crate::platform::use_translation();
-    use_effect_with((), |()| {
+    use_listeners(Box::new(|| {
         let open = Rc::new(OpenTerm::default());
-        let document = gloo::utils::document();
-        let listeners = ["pointerover", "focusin", "click"].map(|kind| {
+        let listen = |kind| {
             let open = open.clone();
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&document, kind, options, move |event| OpenTerm::react(&open, event))
-        });
-        move || drop(listeners)
-    });
+            intercept(&gloo::utils::document(), kind, move |event| OpenTerm::react(&open, event))
+        };
+        ["pointerover", "focusin", "click"].map(listen).into()
+    }));
     let card = |term: &Term| {
         html! {
             <div key={term.id.clone()} class="term-card" popover="auto" data-definition={term.id.clone()}
@@ -117,8 +115,7 @@ impl OpenTerm {
 }
 
 fn card_of(term: &Element) -> Option<HtmlElement> {
-    let selector = format!("[data-definition='{}']", term.get_attribute("data-term")?);
-    gloo::utils::document().query_selector(&selector).ok()??.dyn_into().ok()
+    find(&format!("[data-definition='{}']", term.get_attribute("data-term")?))
 }
 
 fn is_shown(term: &Element) -> bool {

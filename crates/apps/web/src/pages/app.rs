@@ -9,12 +9,12 @@ use super::{
     home::HomePage,
     lesson::LessonPage,
     links::{PackedPage, shared_page},
-    missing::MissingPage,
     opening::{Files, Outcome, use_files},
     sandboxes::{KeptPage, board_page, sandbox_page},
     tools::{editor_page, grades_page, history_page},
 };
 use crate::{
+    lesson::dead_end,
     platform::{
         CurrentLanguage, LanguageAction, choose,
         on_demand::on_demand,
@@ -33,10 +33,8 @@ pub fn App() -> Html {
     let files = use_files(&route);
     let (languages, dispatch) = use_languages();
     let problem = languages.problem.clone().map(|text| Problem { text });
-    let dismiss = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |()| dispatch.dispatch(LanguageAction::Dismissed))
-    };
+    let dismissing = dispatch.clone();
+    let dismiss = Callback::from(move |()| dismissing.dispatch(LanguageAction::Dismissed));
     let choose = use_callback(languages.all.clone(), move |code: String, all| choose(&code, all, &dispatch));
     if languages.waiting {
         // The reader's language is still loading. English text would only flicker.
@@ -80,34 +78,32 @@ fn page_of(route: &Route, query: &Query, renames: u32, files: &Files) -> Html {
         Route::Grades(_) => grades_page((**opened).clone(), files.clear_hand_ins.clone()),
         Route::Editor(id) => editor_page(&key, id),
         Route::History => history_page(&key, opened.history.clone()),
-        Route::Missing => html! { <MissingPage /> },
+        Route::Missing => dead_end(t!("missing-title"), t!("missing-words")),
     }
 }
 
 /// Says whether the last files could be opened. While files are dragged over the page, says that they can be dropped.
 fn file_messages(files: &Files) -> Html {
-    let (opened, problem) = match &*files.outcome {
-        None | Some(Outcome::Checking(_) | Outcome::Imported(_)) => (String::new(), None),
-        Some(Outcome::Unconfirmed(file, _)) => {
-            (String::new(), Some(Problem { text: Text::new("grades-confirm").with("file", file.as_str()) }))
-        }
-        Some(Outcome::Opened(file)) => (t!("file-opened", file = file.as_str()), None),
-        Some(Outcome::Refused(text, _)) => (String::new(), Some(Problem { text: text.clone() })),
+    let setter = files.outcome.setter();
+    let set_outcome = Callback::from(move |outcome| setter.set(outcome));
+    let dismiss = set_outcome.reform(|()| None);
+    let opened = match &*files.outcome {
+        Some(Outcome::Opened(file)) => t!("file-opened", file = file.as_str()),
+        _ => String::new(),
     };
-    let dismiss = {
-        let outcome = files.outcome.clone();
-        Callback::from(move |()| outcome.set(None))
-    };
-    let button = match (*files.outcome).clone() {
-        Some(Outcome::Refused(_, Some(bundle))) => {
-            let outcome = files.outcome.clone();
-            let onclick = move |_| outcome.set(Some(Outcome::Checking(bundle.clone())));
-            html! { <button class="btn small" data-action="check-refused" {onclick}>{ t!("check-all") }</button> }
+    let (problem, button) = match (*files.outcome).clone() {
+        Some(Outcome::Refused(text, None)) => (Some(Problem { text }), Html::default()),
+        Some(Outcome::Refused(text, Some(bundle))) => {
+            let onclick = set_outcome.reform(move |_| Some(Outcome::Checking(bundle.clone())));
+            let button =
+                html! { <button class="btn small" data-action="check-refused" {onclick}>{ t!("check-all") }</button> };
+            (Some(Problem { text }), button)
         }
-        Some(Outcome::Unconfirmed(_, open)) => html! {
-            <button class="btn primary" data-action="use-lesson" onclick={open.reform(|_| ())}>{ t!("grades-use-lesson") }</button>
-        },
-        _ => Html::default(),
+        Some(Outcome::Unconfirmed(file, open)) => (
+            Some(Problem { text: Text::new("grades-confirm").with("file", file.as_str()) }),
+            html! { <button class="btn primary" data-action="use-lesson" onclick={open.reform(|_| ())}>{ t!("grades-use-lesson") }</button> },
+        ),
+        _ => (None, Html::default()),
     };
     html! {
         <>

@@ -1,17 +1,15 @@
 //! The lessons, in the order of `lessons/index.json`. If one is broken, only its own card says so.
 
-use std::{cell::Cell, rc::Rc};
-
 use futures_channel::oneshot;
 use quorum_kernel::Text;
 use quorum_lesson::{Curriculum, Summary, is_id, summaries_file};
 use quorum_scene::i18n::Language;
 use wasm_bindgen_futures::spawn_local;
-use yew::{hook, use_effect_with, use_state};
+use yew::hook;
 
 use crate::{
     files::{LessonFiles, fetch_curriculum},
-    platform::{Loaded, fetch_text, use_translation},
+    platform::{Loaded, fetch_text, use_refreshed, use_translation},
 };
 
 /// A unit of the curriculum, with its lessons.
@@ -29,30 +27,17 @@ pub struct Catalog(pub Loaded<(Curriculum, Vec<CatalogUnit>)>);
 impl Catalog {
     /// The title of a lesson, once it has loaded.
     pub fn title(&self, id: &str) -> Option<&str> {
-        let Loaded::Ready((_, units)) = &self.0 else { return None };
+        let (_, units) = self.0.ready()?;
         let (_, loaded) = units.iter().flat_map(|unit| &unit.lessons).find(|(lesson, _)| lesson == id)?;
-        if let Loaded::Ready(summary) = loaded { Some(&summary.title) } else { None }
+        Some(&loaded.ready()?.title)
     }
 }
 
 /// Loads the lessons, and loads them again when the language changes. They appear together, so the page is drawn once.
 #[hook]
 pub fn use_catalog() -> Catalog {
-    let catalog = use_state(|| Catalog(Loaded::Loading));
-    let setter = catalog.setter();
     let language = use_translation().languages.spoken;
-    use_effect_with(language, move |language| {
-        let is_wanted = Rc::new(Cell::new(true));
-        let (language, is_still_wanted) = (language.clone(), is_wanted.clone());
-        spawn_local(async move {
-            let units = fetch_units(&language).await;
-            if is_still_wanted.get() {
-                setter.set(Catalog(units.map_or_else(Loaded::Failed, Loaded::Ready)));
-            }
-        });
-        move || is_wanted.set(false)
-    });
-    (*catalog).clone()
+    Catalog(use_refreshed(language.clone(), async move { fetch_units(&language).await }))
 }
 
 async fn fetch_units(language: &Language) -> Result<(Curriculum, Vec<CatalogUnit>), Text> {

@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
-use yew::{Html, Properties, component, html, use_memo};
+use yew::{Html, Properties, component, html};
 
 use super::sandboxes::sandbox_page;
 use crate::{
     files::{LessonFiles, use_lesson_files, use_names},
     lesson::lesson_loading,
     platform::{Loaded, query::Query, use_translation},
-    timed::recorded_step,
 };
 
 #[derive(Properties, PartialEq)]
@@ -17,16 +16,17 @@ pub struct HostedRunProps {
     /// The lesson's ID.
     pub id: String,
     pub run: Rc<str>,
+    /// The ID of the step in which it was recorded.
+    pub step: Option<String>,
 }
 
 /// A run from one of the site's lessons.
 #[component]
-pub fn HostedRun(HostedRunProps { id, run }: &HostedRunProps) -> Html {
+pub fn HostedRun(HostedRunProps { id, run, step }: &HostedRunProps) -> Html {
     use_translation();
-    let step = use_memo(run.clone(), |run| recorded_step(run));
-    match use_lesson_files(id, Query { step: (*step).clone(), ..Query::default() }) {
+    match use_lesson_files(id, Query { step: step.clone(), ..Query::default() }) {
         Loaded::Loading => lesson_loading(),
-        Loaded::Ready(files) => html! { <NamedRun {files} run={run.clone()} /> },
+        Loaded::Ready(files) => html! { <NamedRun {files} run={run.clone()} step={step.clone()} /> },
         // The run doesn't need its lesson.
         Loaded::Failed(_) => sandbox_page("embed", None, Some(run.clone())),
     }
@@ -36,12 +36,12 @@ pub fn HostedRun(HostedRunProps { id, run }: &HostedRunProps) -> Html {
 pub struct NamedRunProps {
     pub files: LessonFiles,
     pub run: Rc<str>,
+    pub step: Option<String>,
 }
 
 #[component]
-pub fn NamedRun(NamedRunProps { files, run }: &NamedRunProps) -> Html {
+pub fn NamedRun(NamedRunProps { files, run, step }: &NamedRunProps) -> Html {
     use_translation();
-    let step = use_memo(run.clone(), |run| recorded_step(run));
-    use_names(files, (*step).clone());
+    use_names(files, step.clone());
     sandbox_page("embed", None, Some(run.clone()))
 }

@@ -3,8 +3,7 @@
 use quorum_kernel::CompactSort;
 use quorum_lesson::{Glossary, Term};
 use quorum_scene::i18n::{ENGLISH, say};
-use wasm_bindgen::JsCast;
-use web_sys::{FocusOptions, HtmlElement, HtmlInputElement, InputEvent};
+use web_sys::{FocusOptions, HtmlInputElement, InputEvent};
 use yew::{
     Html, Properties, TargetCast, classes, component, hook, html, use_effect, use_effect_with, use_mut_ref,
     use_state_eq,
@@ -14,7 +13,7 @@ use super::catalog::{Catalog, use_catalog};
 use crate::{
     files::use_glossary,
     lesson::english_name,
-    platform::{Loaded, route::Route, use_title, use_translation},
+    platform::{Loaded, find, route::Route, use_title, use_translation},
     t,
     widgets::{Crumb, Header},
 };
@@ -34,17 +33,12 @@ pub fn GlossaryPage(props: &GlossaryPageProps) -> Html {
     let catalog = use_catalog();
     let search = use_state_eq(String::new);
     use_title(&t!("glossary"));
-    {
-        let search = search.clone();
-        // The chosen term has to be in the list.
-        use_effect_with(props.term.clone(), move |_| search.set(String::new()));
-    }
+    let (clear, setter) = (search.setter(), search.setter());
+    // The chosen term has to be in the list.
+    use_effect_with(props.term.clone(), move |_| clear.set(String::new()));
     // The lessons' titles change the height of the entries.
     use_scroll(props.term.clone().filter(|_| catalog.0 != Loaded::Loading));
-    let oninput = {
-        let search = search.clone();
-        move |event: InputEvent| search.set(event.target_unchecked_into::<HtmlInputElement>().value())
-    };
+    let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
     let content = match &loaded {
         Loaded::Loading => html! { <p role="status">{ t!("glossary-loading") }</p> },
         Loaded::Failed(why) => html! { <p role="alert"><b>{ t!("glossary-lost") }</b>{ " " }{ say(why) }</p> },
@@ -112,9 +106,7 @@ fn use_scroll(term: Option<String>) {
     let last = use_mut_ref(|| None::<String>);
     use_effect(move || {
         if *last.borrow() != term {
-            let selector = term.as_ref().map(|id| format!("[data-entry='{id}']"));
-            let entry = selector.and_then(|selector| gloo::utils::document().query_selector(&selector).ok().flatten());
-            let entry = entry.and_then(|entry| entry.dyn_into::<HtmlElement>().ok());
+            let entry = term.as_ref().and_then(|id| find(&format!("[data-entry='{id}']")));
             if let Some(entry) = &entry {
                 let options = FocusOptions::new();
                 options.set_prevent_scroll(true);

@@ -1,9 +1,7 @@
 //! The start page.
 
-use std::collections::BTreeSet;
-
 use quorum_scene::i18n::say;
-use yew::{Callback, Html, component, html, use_mut_ref, use_state_eq};
+use yew::{Callback, Html, component, html, use_force_update, use_mut_ref};
 
 use super::{
     catalog::{Catalog, use_catalog},
@@ -19,7 +17,7 @@ use crate::{
         use_title,
     },
     t,
-    widgets::{Crumb, FilePicker, Header, Offline, draw_icon},
+    widgets::{FilePicker, Header, Offline, draw_icon},
 };
 
 /// The start page: the first puzzle, the games, and the map of the lessons.
@@ -29,17 +27,14 @@ pub fn HomePage() -> Html {
     let catalog = use_catalog();
     // The map shows progress, which can change in another tab, or here when the reader deletes it.
     let _drawn_again = use_storage_changes();
-    let forgotten = use_state_eq(|| 0_u32);
-    let on_change = Callback::from(move |()| forgotten.set(*forgotten + 1));
-    let kept = use_mut_ref(BTreeSet::new);
-    let plan = match &catalog.0 {
-        Loaded::Ready((curriculum, listed)) => Some(Plan::of(curriculum, listed, &mut kept.borrow_mut())),
-        Loaded::Loading | Loaded::Failed(_) => None,
-    };
+    let redraw = use_force_update();
+    let on_change = Callback::from(move |()| redraw.force_update());
+    let kept = use_mut_ref(Vec::new);
+    let plan = catalog.0.ready().map(|(curriculum, listed)| Plan::of(curriculum, listed, &mut kept.borrow_mut()));
     use_title(&t!("lessons"));
     html! {
         <div class="landing">
-            <Header crumb={None::<Crumb>}>
+            <Header>
                 <nav class="places" aria-label={t!("map-places")}>
                     <a href={Route::by_hand().href()}>{ t!("sandbox") }</a>
                     <a href={crate::platform::site::chapters(&language.code)}>{ t!("chapters") }</a>
@@ -73,23 +68,27 @@ pub fn HomePage() -> Html {
                         { draw_icon("bench") }
                         <h2>{ t!("sandbox") }</h2>
                         <p>{ t!("sandbox-about") }</p>
-                        <a href={Route::by_hand().href()} class="more">{ t!("open-sandbox") }{ draw_icon("send") }</a>
-                        <a href={page_href("systems", &language.code)} class="more">{ t!("systems-index") }{ draw_icon("send") }</a>
+                        { more_link(Route::by_hand().href(), t!("open-sandbox")) }
+                        { more_link(page_href("systems", &language.code), t!("systems-index")) }
                     </div>
                     <div>
                         { draw_icon("teach") }
                         <h2>{ t!("instructors") }</h2>
                         <p>{ t!("instructors-about") }</p>
-                        <a href={guide_href(&language.code)} class="more">{ t!("instructors-guide") }{ draw_icon("send") }</a>
-                        <a href={page_href("syllabus", &language.code)} class="more">{ t!("syllabus") }{ draw_icon("send") }</a>
-                        <a href={Route::Editor(None).href()} class="more">{ t!("editor-write") }{ draw_icon("send") }</a>
-                        <a href={Route::Grades(None).href()} class="more">{ t!("grades-title") }{ draw_icon("send") }</a>
+                        { more_link(guide_href(&language.code), t!("instructors-guide")) }
+                        { more_link(page_href("syllabus", &language.code), t!("syllabus")) }
+                        { more_link(Route::Editor(None).href(), t!("editor-write")) }
+                        { more_link(Route::Grades(None).href(), t!("grades-title")) }
                     </div>
                 </section>
             </main>
             <footer class="page-foot"><p>{ t!("foot") }</p>{ progress_buttons() }<Offline /></footer>
         </div>
     }
+}
+
+fn more_link(href: String, words: String) -> Html {
+    html! { <a {href} class="more">{ words }{ draw_icon("send") }</a> }
 }
 
 /// The buttons that take a learner's progress to another browser.

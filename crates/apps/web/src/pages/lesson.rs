@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use quorum_scene::Text;
-use wasm_bindgen_futures::JsFuture;
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::print::PrintPage;
@@ -15,7 +14,7 @@ use crate::{
         Loaded,
         on_demand::on_demand,
         query::{Layout, Query, use_query},
-        site, use_task, use_title, use_translation,
+        use_title, use_translation,
     },
     t,
     teach::check_dialog,
@@ -99,24 +98,21 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
         (Layout::AnswerKey, _) if files.lesson.student_copy => lesson_failed(&Text::new("print-no-key")),
         (Layout::Handout | Layout::AnswerKey, _) => print_page(files, layout == Layout::AnswerKey),
         (_, Some(student)) if student.name.is_empty() => {
-            notice(
-                files.prose.title.clone(),
-                match () {
-                    () if files.is_draft() => t!("name-about-draft"),
-                    () if files.lesson.has_variations() || files.lesson.runs_programs() => t!("name-about-problems"),
-                    () => t!("name-about"),
-                },
-                html! {
-                    <>
-                        <NameForm lesson={files.id.clone()} {work} />
-                        if files.lesson.has_generator() { <p><a class="btn" href={practice_href(&files.route())} data-practice="">{ t!("practice-first") }</a></p> }
-                        // The other problem sets start with a space-time diagram.
-                        if !files.lesson.is_game() { <DownloadAhead /> }
-                        if files.is_draft() { { draft_banner(&check.reform(|()| true)) } }
-                        if *is_checking { { check_dialog(files.bundle.clone(), check.reform(|()| false)) } }
-                    </>
-                },
-            )
+            let about = match () {
+                () if files.is_draft() => t!("name-about-draft"),
+                () if files.lesson.has_variations() || files.lesson.runs_programs() => t!("name-about-problems"),
+                () => t!("name-about"),
+            };
+            let form = html! {
+                <>
+                    // The other problem sets start with a space-time diagram.
+                    <NameForm lesson={files.id.clone()} {work} downloads_ahead={!files.lesson.is_game()} />
+                    if files.lesson.has_generator() { <p><a class="btn" href={practice_href(&files.route())} data-practice="">{ t!("practice-first") }</a></p> }
+                    if files.is_draft() { { draft_banner(&check.reform(|()| true)) } }
+                    if *is_checking { { check_dialog(files.bundle.clone(), check.reform(|()| false)) } }
+                </>
+            };
+            notice(files.prose.title.clone(), about, form)
         }
         _ if files.lesson.is_game() => {
             let banner = html! {
@@ -143,16 +139,4 @@ fn print_page(files: LessonFiles, with_answers: bool) -> Html {
         <Styled file="tools.css"><PrintPage {files} {with_answers} /></Styled>
     });
     page("print", code)
-}
-
-/// Downloads a lesson's screen and its views ahead of time. If that fails, opening them tries again.
-#[component]
-fn DownloadAhead() -> Html {
-    use_translation();
-    use_task((), async {
-        let _is_loaded = JsFuture::from(site::whole_program_is_loaded()).await;
-        (on_demand!(timed => Html::default()).download)().await?;
-        (on_demand!(details => Html::default()).download)().await
-    });
-    Html::default()
 }

@@ -1,16 +1,12 @@
 //! Opens a run or a lesson that travels in a link.
 
-use std::rc::Rc;
-
-use quorum_kernel::Text;
-use quorum_lesson::Bundle;
 use yew::{Html, Properties, component, html};
 
 use super::{lesson::LessonPage, shared::SharedPage};
 use crate::{
     files::{LessonFiles, LessonOrigin},
     lesson::{lesson_failed, lesson_loading},
-    platform::{Loaded, on_demand::on_demand, unpack, use_task},
+    platform::{Loaded, on_demand::on_demand, use_task},
     widgets::waiting::page,
 };
 
@@ -35,10 +31,7 @@ pub struct PackedPageProps {
 pub fn PackedPage(props: &PackedPageProps) -> Html {
     crate::platform::use_translation();
     let payload = props.lesson.clone();
-    let files = use_task((), async move {
-        let json = unpack(&payload).await.map_err(|_| Text::new("lesson-bad-link"))?;
-        LessonFiles::unhosted(Rc::new(Bundle::new(json)), LessonOrigin::Link(payload))
-    });
+    let files = use_task((), async move { LessonFiles::unpack(&payload, LessonOrigin::Link(payload.clone())).await });
     match (files, props.run.clone()) {
         (Loaded::Loading, _) => lesson_loading(),
         (Loaded::Failed(why), _) => lesson_failed(&why),

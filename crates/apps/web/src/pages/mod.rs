@@ -10,7 +10,6 @@ mod home;
 mod lesson;
 mod links;
 mod map;
-mod missing;
 mod opening;
 mod print;
 mod sandboxes;

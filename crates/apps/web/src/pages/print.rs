@@ -7,9 +7,9 @@ use crate::{
     files::LessonFiles,
     game,
     lesson::prose_blocks,
-    platform::{Loaded, use_task},
+    platform::use_task,
     t, timed,
-    widgets::{Crumb, Header, when_loaded},
+    widgets::{Header, when_loaded},
 };
 
 #[derive(Properties, PartialEq)]
@@ -37,10 +37,10 @@ pub fn PrintPage(props: &PrintPageProps) -> Html {
     let onclick = |_| drop(gloo::utils::window().print());
     html! {
         <div class="paper-page">
-            <Header crumb={None::<Crumb>} />
+            <Header />
             <main class="paper lesson">
                 <p class="line">
-                    <button class="btn primary" data-action="print" disabled={!matches!(played, Loaded::Ready(_))} {onclick}>{ t!("print") }</button>
+                    <button class="btn primary" data-action="print" disabled={played.ready().is_none()} {onclick}>{ t!("print") }</button>
                     <a class="btn" href={files.route().href() + &files.query(None).suffix()}>{ t!("print-back") }</a>
                 </p>
                 <h1>{ if *with_answers { t!("print-key-title", title = files.prose.title.as_str()) } else { files.prose.title.clone() } }</h1>

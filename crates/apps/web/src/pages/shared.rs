@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use yew::{Html, Properties, component, html, use_memo};
+use yew::{Html, Properties, component, html};
 
 use super::{
     embedded_run::{HostedRun, NamedRun},
@@ -20,7 +20,7 @@ use crate::{
     },
     t,
     timed::{FigurePage, recorded_step},
-    widgets::{Crumb, Header},
+    widgets::plain_page,
 };
 
 #[derive(Properties, PartialEq)]
@@ -38,27 +38,22 @@ pub struct SharedPageProps {
 pub fn SharedPage(props: &SharedPageProps) -> Html {
     crate::platform::use_translation();
     let (run, layout) = (props.run.clone(), use_query().layout);
-    let unpacked = use_task((), async move { unpack(&run).await.map(Rc::<str>::from) });
-    let step = use_memo(matches!(unpacked, Loaded::Ready(_)), |_| match &unpacked {
-        Loaded::Ready(run) => recorded_step(run),
-        _ => None,
+    let unpacked = use_task((), async move {
+        let run = unpack(&run).await?;
+        Ok((recorded_step(&run), Rc::<str>::from(run)))
     });
     use_title(&t!("shared-title"));
-    match (&unpacked, &props.lesson) {
-        (Loaded::Ready(run), None) if layout == Layout::Figure => html! { <FigurePage run={run.clone()} /> },
-        (Loaded::Ready(run), None) => sandbox_page("shared", None, Some(run.clone())),
-        (Loaded::Ready(run), Some(id)) if layout == Layout::EmbedRun => match props.files.clone() {
-            Some(files) => html! { <NamedRun {files} run={run.clone()} /> },
-            None => html! { <HostedRun id={id.clone()} run={run.clone()} /> },
-        },
-        (Loaded::Ready(run), Some(id)) => {
-            html! { <LessonPage id={id.clone()} files={props.files.clone()} run={run.clone()} recorded_step={(*step).clone()} /> }
-        }
-        (Loaded::Loading, _) => html! {
-            <div class="notice"><Header crumb={None::<Crumb>} /><main role="status"><p>{ t!("shared-loading") }</p></main></div>
-        },
-        (Loaded::Failed(why), lesson) => {
-            run_failed(why, props.files.as_ref().map(LessonFiles::route).or(lesson.clone().map(Route::Lesson)))
-        }
+    let (lesson, files) = (props.lesson.clone(), props.files.clone());
+    let (step, run) = match unpacked {
+        Loaded::Ready(unpacked) => unpacked,
+        Loaded::Loading => return plain_page(html! { <main role="status"><p>{ t!("shared-loading") }</p></main> }),
+        Loaded::Failed(why) => return run_failed(&why, files.map(|files| files.route()).or(lesson.map(Route::Lesson))),
+    };
+    match (lesson, files, layout) {
+        (None, _, Layout::Figure) => html! { <FigurePage {run} /> },
+        (None, _, _) => sandbox_page("shared", None, Some(run)),
+        (Some(_), Some(files), Layout::EmbedRun) => html! { <NamedRun {files} {run} {step} /> },
+        (Some(id), None, Layout::EmbedRun) => html! { <HostedRun {id} {run} {step} /> },
+        (Some(id), files, _) => html! { <LessonPage {id} {files} run={Some(run)} recorded_step={step} /> },
     }
 }

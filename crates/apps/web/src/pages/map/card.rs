@@ -6,7 +6,7 @@ use quorum_scene::i18n::{ENGLISH, say};
 use web_sys::HtmlElement;
 use yew::{
     Callback, Html, NodeRef, Properties, UseStateHandle, classes, component, html, use_effect_with, use_node_ref,
-    use_state_eq,
+    use_state,
 };
 
 use super::plan::{LessonStatus, Stop};
@@ -45,16 +45,27 @@ pub struct LessonCardProps {
     pub on_change: Callback<()>,
 }
 
+#[derive(Default)]
+struct Undo {
+    /// The deleted progress, so that it can be restored.
+    deleted: Option<DeletedProgress>,
+    /// How often it was deleted and restored.
+    presses: u32,
+}
+
 /// A lesson's row in its unit.
 #[component]
 pub fn LessonCard(props: &LessonCardProps) -> Html {
     use_translation();
     let stop = &props.stop;
-    // The deleted progress, so that it can be restored. `turns` counts how often it was deleted and restored.
-    let forgotten = use_state_eq(|| None::<DeletedProgress>);
-    let button_ref = use_node_ref();
-    let turns = use_state_eq(|| 0_u32);
-    use_focus_on_turn(*turns, button_ref.clone());
+    let (undo, button_ref) = (use_state(Undo::default), use_node_ref());
+    let button = button_ref.clone();
+    // The new button gets the focus, because the one that was pressed is gone.
+    use_effect_with(undo.presses, move |presses| {
+        if let Some(button) = button.cast::<HtmlElement>().filter(|_| *presses > 0) {
+            let _unfocused = button.focus();
+        }
+    });
     let summary = match &stop.summary {
         Loaded::Ready(summary) => summary,
         Loaded::Loading => {
@@ -70,7 +81,7 @@ pub fn LessonCard(props: &LessonCardProps) -> Html {
             { picture(summary) }
             <h4><a href={Route::Lesson(stop.id.clone()).href()} title={summary.text.clone()}>{ &summary.title }</a></h4>
             { status(stop, summary) }
-            { foot(props, &summary.title, &forgotten, &turns, &button_ref) }
+            { foot(props, &summary.title, &undo, &button_ref) }
             if let Some(after) = after.filter(|_| stop.status == LessonStatus::Open) { <p class="builds-on">{ after }</p> }
             if let Err(why) = &stop.saved { <p class="note" role="note">{ t!("progress-damaged", why = say(why)) }</p> }
         </li>
@@ -92,50 +103,28 @@ fn status(stop: &Stop, summary: &Summary) -> Html {
 }
 
 /// The button that deletes the progress, or restores it while the page is open.
-fn foot(
-    props: &LessonCardProps,
-    title: &str,
-    forgotten: &UseStateHandle<Option<DeletedProgress>>,
-    turns: &UseStateHandle<u32>,
-    button_ref: &NodeRef,
-) -> Html {
-    let names = props.stop.stored_names();
-    let turn = {
-        let (turns, on_change) = (turns.clone(), props.on_change.clone());
-        move || {
-            turns.set(*turns + 1);
-            on_change.emit(());
-        }
-    };
-    let forget = {
-        let (forgotten, turn) = (forgotten.clone(), turn.clone());
-        Callback::from(move |()| {
-            forgotten.set(Some(names.iter().flat_map(|name| forget_progress(name)).collect()));
-            turn();
-        })
-    };
-    let undo = {
-        let forgotten = forgotten.clone();
-        Callback::from(move |()| {
-            let restored = forgotten.as_ref().is_some_and(|deleted| restore_progress(deleted).is_ok());
-            if restored {
-                forgotten.set(None);
-                turn();
-            }
-        })
-    };
+fn foot(props: &LessonCardProps, title: &str, undo: &UseStateHandle<Undo>, button_ref: &NodeRef) -> Html {
     let has_progress = props.stop.has_progress();
-    let undoable = forgotten.is_some() && !has_progress;
-    html! {
-        <div class="card-foot">
-            <span role="status">if undoable { { t!("forgotten") } }</span>
-            if undoable {
-                { button(button_ref, "undo", html! { t!("undo") }, t!("undo-of", title = title), &undo) }
-            } else if has_progress {
-                { button(button_ref, "forget", draw_icon("undo"), t!("forget-of", title = title), &forget) }
-            }
-        </div>
-    }
+    let undoable = undo.deleted.is_some() && !has_progress;
+    let (names, undo, on_change) = (props.stop.stored_names(), undo.clone(), props.on_change.clone());
+    let onclick = move |_| {
+        let deleted = match undo.deleted.as_ref().filter(|_| undoable).map(restore_progress) {
+            Some(Ok(())) => None,
+            Some(Err(_)) => return,
+            None => Some(names.iter().flat_map(|name| forget_progress(name)).collect()),
+        };
+        undo.set(Undo { deleted, presses: undo.presses + 1 });
+        on_change.emit(());
+    };
+    let button = (undoable || has_progress).then(|| {
+        let (action, words, label) = if undoable {
+            ("undo", t!("undo").into(), t!("undo-of", title = title))
+        } else {
+            ("forget", draw_icon("undo"), t!("forget-of", title = title))
+        };
+        html! { <button ref={button_ref} class="btn quiet small" data-action={action} aria-label={label.clone()} title={label} {onclick}>{ words }</button> }
+    });
+    html! { <div class="card-foot"><span role="status">if undoable { { t!("forgotten") } }</span>{ button }</div> }
 }
 
 /// The row of a lesson that can't be opened, with the reason.
@@ -147,22 +136,4 @@ fn broken(id: &str, why: &str) -> Html {
             <p class="note why" role="alert">{ why }</p>
         </li>
     }
-}
-
-fn button(place: &NodeRef, action: &'static str, words: Html, spoken: String, then: &Callback<()>) -> Html {
-    html! {
-        <button ref={place} class="btn quiet small" data-action={action} aria-label={spoken.clone()} title={spoken} onclick={then.reform(|_| ())}>
-            { words }
-        </button>
-    }
-}
-
-/// Moves the focus to the new button, because the one that was pressed is gone.
-#[yew::hook]
-fn use_focus_on_turn(turns: u32, button: NodeRef) {
-    use_effect_with(turns, move |turns| {
-        if let Some(button) = button.cast::<HtmlElement>().filter(|_| *turns > 0) {
-            let _unfocused = button.focus();
-        }
-    });
 }

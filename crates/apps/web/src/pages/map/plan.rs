@@ -1,7 +1,5 @@
 //! The data for the map: how far the learner is in each lesson, and which lesson comes next.
 
-use std::collections::BTreeSet;
-
 use quorum_kernel::Text;
 use quorum_lesson::{Curriculum, SavedProgress, Summary, Track, UnitMap};
 
@@ -45,7 +43,7 @@ pub struct Stop {
 impl Stop {
     /// Its summary, if it has loaded.
     pub fn ready(&self) -> Option<&Summary> {
-        if let Loaded::Ready(summary) = &self.summary { Some(summary) } else { None }
+        self.summary.ready()
     }
 
     /// Its title, or its ID until the title has loaded.
@@ -91,14 +89,14 @@ impl Plan {
     ///
     /// A replaced lesson is only on it if the learner has progress there. `kept` collects those lessons, so that a card
     /// stays to offer Undo after its progress is deleted.
-    pub fn of(curriculum: &Curriculum, listed: &[CatalogUnit], kept: &mut BTreeSet<String>) -> Self {
+    pub fn of(curriculum: &Curriculum, listed: &[CatalogUnit], kept: &mut Vec<String>) -> Self {
         let mut stops: Vec<Stop> = Vec::new();
         let index_in = |stops: &[Stop], id: &String| stops.iter().position(|stop| stop.id == *id);
         for (unit, listed) in listed.iter().enumerate() {
             for (id, summary) in &listed.lessons {
                 let mut stop = stop(unit, id, summary);
-                if stop.has_progress() || stop.saved.is_err() {
-                    kept.insert(id.clone());
+                if (stop.has_progress() || stop.saved.is_err()) && !kept.contains(id) {
+                    kept.push(id.clone());
                 }
                 if !curriculum.is_offered(id) && !kept.contains(id) {
                     continue;

@@ -3,7 +3,7 @@
 use quorum_kernel::Text;
 use quorum_lesson::{Station, Track};
 use quorum_scene::i18n::known;
-use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_state_eq};
+use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_state};
 
 use super::{
     card::LessonCard,
@@ -23,6 +23,14 @@ pub struct LessonMapProps {
     pub on_change: Callback<()>,
 }
 
+#[derive(Clone)]
+struct Choice {
+    track: Option<String>,
+    /// The index of the unit that's open until the learner chooses one.
+    first_unit: usize,
+    unit: Option<usize>,
+}
+
 /// Everything that one render needs.
 struct Map<'a> {
     props: &'a LessonMapProps,
@@ -35,22 +43,19 @@ struct Map<'a> {
 pub fn LessonMap(props: &LessonMapProps) -> Html {
     use_translation();
     let LessonMapProps { plan, on_change } = props;
-    let (chosen_unit, chosen) = (use_state_eq(|| None), use_state_eq(chosen_track));
     // The open unit stays when its progress is deleted, because the focus is inside.
-    let first_unit = use_state_eq(|| plan.first_unit());
-    let track = plan.tracks.iter().find(|track| chosen.as_ref() == Some(&track.id));
-    let map = Map { props, track, open: chosen_unit.unwrap_or(*first_unit) };
+    let choice = use_state(|| Choice { track: chosen_track(), first_unit: plan.first_unit(), unit: None });
+    let track = plan.tracks.iter().find(|track| choice.track.as_ref() == Some(&track.id));
+    let map = Map { props, track, open: choice.unit.unwrap_or(choice.first_unit) };
     // On a phone, that also scrolls to the lessons.
-    use_effect_with(*chosen_unit, |unit| unit.iter().for_each(|_| focus(".unit:not([hidden])")));
+    use_effect_with(choice.unit, |unit| unit.iter().for_each(|_| focus(".unit:not([hidden])")));
     let chip = |track: Option<&Track>, words: String| {
-        let (setter, refresh, wanted) = (chosen.setter(), on_change.clone(), track.map(|track| track.id.clone()));
-        let (unit_setters, first) = ((chosen_unit.setter(), first_unit.setter()), plan.first_unit_of(track));
+        let (setter, refresh, wanted) = (choice.setter(), on_change.clone(), track.map(|track| track.id.clone()));
+        let first_unit = plan.first_unit_of(track);
         let (id, is_pressed) = (wanted.clone().unwrap_or_else(|| "all".to_owned()), map.track == track);
         let onclick = move |_| {
             choose_track(wanted.as_deref());
-            setter.set(wanted.clone());
-            unit_setters.0.set(None);
-            unit_setters.1.set(first);
+            setter.set(Choice { track: wanted.clone(), first_unit, unit: None });
             refresh.emit(());
         };
         html! { <button class="btn" data-track={id} aria-pressed={is_pressed.to_string()} {onclick}>{ words }</button> }
@@ -58,8 +63,8 @@ pub fn LessonMap(props: &LessonMapProps) -> Html {
     let track_chip = |track: &Track| {
         chip(Some(track), known(&Text::new(format!("track-{}", track.id))).unwrap_or_else(|| track.id.clone()))
     };
-    let choose = chosen_unit.setter();
-    let choose = Callback::from(move |unit| choose.set(Some(unit)));
+    let own = choice.clone();
+    let choose = Callback::from(move |unit| own.set(Choice { unit: Some(unit), ..(*own).clone() }));
     let (columns, rows) = (plan.map.columns, plan.map.rows);
     html! {
         <>
