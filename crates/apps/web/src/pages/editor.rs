@@ -2,18 +2,18 @@
 
 use std::rc::Rc;
 
-use yew::{ContextProvider, Html, Properties, component, html, use_callback, use_memo};
+use yew::{Callback, ContextProvider, Html, Properties, component, html, use_memo};
 
 use super::lesson::LoadedLesson;
 use crate::{
     files::load_draft,
     platform::{
         query::{Layout, Query},
-        use_title,
+        use_task, use_title,
     },
     t,
-    teach::editor::{Desk, DraftList, Preview},
-    widgets::{Crumb, Header},
+    teach::editor::{Desk, DraftList, Preview, open_draft},
+    widgets::{plain_page, when_loaded},
 };
 
 #[derive(Properties, PartialEq)]
@@ -27,16 +27,16 @@ pub fn EditorPage(props: &EditorPageProps) -> Html {
     crate::platform::use_translation();
     use_title(&t!("editor-write"));
     let stored = use_memo(props.id.clone(), |id| load_draft(id.as_ref()?).map(Rc::new));
-    let preview = use_callback((), |(files, step): Preview, ()| {
+    let opened = use_task((), open_draft((*stored).clone()));
+    let preview = Callback::from(|(files, step): Preview| {
         // A changed text leaves the run alone.
         let key = format!("{step} {}", quorum_kernel::digest(&files.bundle.json));
         let context = Query { step: Some(step), layout: Layout::Preview, ..Query::default() };
         html! { <ContextProvider<Query> {key} {context}><LoadedLesson {files} run={None::<Rc<str>>} /></ContextProvider<Query>> }
     });
-    match (*stored).clone() {
-        Some(bundle) => html! { <Desk {bundle} {preview} /> },
-        None => {
-            html! { <div class="notice"><Header crumb={None::<Crumb>} /><DraftList original={props.id.clone()} /></div> }
-        }
+    match opened.ready().cloned() {
+        Some((predicates, draft)) => html! { <Desk {draft} {predicates} {preview} /> },
+        None if stored.is_none() => plain_page(html! { <DraftList original={props.id.clone()} /> }),
+        None => plain_page(html! { <main>{ when_loaded(&opened, t!("lesson-loading"), |_| Html::default()) }</main> }),
     }
 }

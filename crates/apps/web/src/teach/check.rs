@@ -11,7 +11,10 @@ use quorum_scene::{
 };
 use yew::{Callback, Html, Properties, component, html};
 
-use super::{Tools, solver::Solver};
+use super::{
+    Tools,
+    solver::{draw_report, solve},
+};
 use crate::{
     files::fetch_glossary,
     platform::{fetch_text, use_task},
@@ -29,14 +32,21 @@ pub struct CheckDialogProps {
 pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     crate::platform::use_translation();
     let problems = use_task((), check(props.bundle.clone()));
+    let (passes, bundle) = (problems.ready().is_some_and(Vec::is_empty), props.bundle.clone());
+    let reports = use_task(passes, async move {
+        if passes { solve(bundle.json.clone()).await } else { std::future::pending().await }
+    });
+    let solved = when_loaded(&reports, t!("check-solving"), |reports| {
+        html! { <ul class="problems">{ for reports.iter().map(draw_report) }</ul> }
+    });
     let result = when_loaded(&problems, t!("check-running"), |problems| {
         html! {
             <>
-                <p role="status" class={if problems.is_empty() { "ok-ink" } else { "lost-ink" }} data-problems={problems.len().to_string()}>
+                <p role="status" class={if passes { "ok-ink" } else { "lost-ink" }} data-problems={problems.len().to_string()}>
                     { t!("check-result", n = problems.len()) }
                 </p>
                 <ul class="problems">{ for problems.iter().map(|problem| html! { <li>{ problem }</li> }) }</ul>
-                if problems.is_empty() { <Solver bundle={props.bundle.clone()} /> }
+                if passes { { solved } }
             </>
         }
     });

@@ -4,9 +4,9 @@ use quorum_scene::{CycleStop, HistoryBar, HistoryView, i18n::say};
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
 use crate::{
-    platform::{Loaded, browser::GivenFile, files_worker::check_history, use_task, use_title, use_translation},
+    platform::{browser::GivenFile, files_worker::check_history, use_task, use_title, use_translation},
     t,
-    widgets::{Crumb, FilePicker, Header, consistency, draw_icon, verdict_table, when_loaded},
+    widgets::{FilePicker, consistency, draw_icon, plain_page, verdict_table, when_loaded},
 };
 
 #[derive(Properties, PartialEq)]
@@ -28,19 +28,16 @@ pub fn HistoryPage(HistoryPageProps { file }: &HistoryPageProps) -> Html {
         check_history(&file).await.map(Some).map_err(refused)
     });
     let page = use_node_ref();
-    use_effect_with((matches!(view, Loaded::Ready(_)), page.clone()), |(_, page)| {
+    use_effect_with((view.ready().is_some(), page.clone()), |(_, page)| {
         crate::platform::browser::show_fault(page.get())
     });
-    html! {
-        <div class="notice">
-            <Header crumb={None::<Crumb>} />
-            <main class="grades share" ref={page}>
-                <h1>{ title }</h1>
-                { when_loaded(&view, t!("history-running"), |view| view.as_ref().map_or_else(|| html! { <p>{ t!("history-none") }</p> }, operations)) }
-                <p class="line"><FilePicker /></p>
-            </main>
-        </div>
-    }
+    plain_page(html! {
+        <main class="grades share" ref={page}>
+            <h1>{ title }</h1>
+            { when_loaded(&view, t!("history-running"), |view| view.as_ref().map_or_else(|| html! { <p>{ t!("history-none") }</p> }, operations)) }
+            <p class="line"><FilePicker /></p>
+        </main>
+    })
 }
 
 fn operations(HistoryView { finding, key, lanes, columns, models, levels, cycle }: &HistoryView) -> Html {

@@ -1,38 +1,23 @@
 //! What the solver finds in a lesson's puzzles: their figures, the ways to win, and warnings.
 
-use std::rc::Rc;
-
-use quorum_lesson::{Bundle, Lesson, PuzzleReport, ToolRequest};
+use quorum_kernel::Text;
+use quorum_lesson::{Lesson, PuzzleReport, ToolRequest};
 use quorum_scene::i18n::say;
-use yew::{Html, Properties, component, html};
+use yew::{Html, html};
 
 use super::Tools;
-use crate::{platform::use_task, t, widgets::when_loaded};
 
-#[derive(Properties, PartialEq)]
-pub struct SolverProps {
-    /// A lesson that passes the check.
-    pub bundle: Rc<Bundle>,
-}
-
-#[component]
-pub fn Solver(props: &SolverProps) -> Html {
-    crate::platform::use_translation();
-    let json = props.bundle.json.clone();
-    let reports = use_task((), async move {
-        match Lesson::parse_outline(&json) {
-            Ok(lesson) if !lesson.runs_programs() => {
-                Tools::of(&lesson.scenario.protocol).ask(&ToolRequest::Solve(json)).await
-            }
-            _ => Ok(Vec::new()),
+/// Solves the puzzles of a lesson that passes the check.
+pub async fn solve(json: String) -> Result<Vec<PuzzleReport>, Text> {
+    match Lesson::parse_outline(&json) {
+        Ok(lesson) if !lesson.runs_programs() => {
+            Tools::of(&lesson.scenario.protocol).ask(&ToolRequest::Solve(json)).await
         }
-    });
-    when_loaded(&reports, t!("check-solving"), |reports: &Vec<PuzzleReport>| {
-        html! { <ul class="problems">{ for reports.iter().map(draw_report) }</ul> }
-    })
+        _ => Ok(Vec::new()),
+    }
 }
 
-fn draw_report(report: &PuzzleReport) -> Html {
+pub fn draw_report(report: &PuzzleReport) -> Html {
     html! {
         <li data-solved={report.step.clone()}>
             <p>{ say(&report.summary()) }</p>

@@ -23,43 +23,27 @@ use crate::{
     platform::{Loaded, query::use_query, route::Route, site, use_task, use_translation},
     t,
     teach::{Assignment, download_button},
-    widgets::{Crumb, Header, Modal, when_loaded},
+    widgets::{Crumb, Header, Modal},
 };
 
 /// What the preview shows: a lesson, and the ID of a step.
 pub type Preview = (LessonFiles, String);
 
+/// Reads a stored draft, and fetches the predicates for its goals.
+pub async fn open_draft(stored: Option<Rc<Bundle>>) -> Result<(Rc<Vec<Predicate>>, Rc<Draft>), Text> {
+    let draft = stored.as_deref().and_then(Draft::open).ok_or_else(|| Text::new("editor-damaged"))?;
+    Ok((Rc::new(fetch_predicates(draft.protocol()).await?), Rc::new(draft)))
+}
+
 #[derive(Properties, PartialEq)]
 pub struct DeskProps {
-    pub bundle: Rc<Bundle>,
+    pub draft: Rc<Draft>,
+    pub predicates: Rc<Vec<Predicate>>,
     pub preview: Callback<Preview, Html>,
 }
 
 #[component]
-pub fn Desk(DeskProps { bundle, preview }: &DeskProps) -> Html {
-    use_translation();
-    let bundle = bundle.clone();
-    let opened = use_task((), async move {
-        let draft = Draft::open(&bundle).ok_or_else(|| Text::new("editor-damaged"))?;
-        Ok((Rc::new(fetch_predicates(draft.protocol()).await?), Rc::new(draft)))
-    });
-    match opened {
-        Loaded::Ready((predicates, draft)) => html! { <OpenDesk {draft} {predicates} {preview} /> },
-        _ => {
-            html! { <div class="notice"><Header crumb={None::<Crumb>} /><main>{ when_loaded(&opened, t!("lesson-loading"), |_| Html::default()) }</main></div> }
-        }
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct OpenDeskProps {
-    draft: Rc<Draft>,
-    predicates: Rc<Vec<Predicate>>,
-    preview: Callback<Preview, Html>,
-}
-
-#[component]
-fn OpenDesk(props: &OpenDeskProps) -> Html {
+pub fn Desk(props: &DeskProps) -> Html {
     let (languages, linked) = (use_translation().languages, use_query().step);
     let first = (0..props.draft.step_count()).find(|step| Some(props.draft.step_id(*step)) == linked).unwrap_or(0);
     let editor = use_editor(props.draft.clone(), props.predicates.clone(), first, languages.spoken.code.clone());
@@ -75,11 +59,8 @@ fn OpenDesk(props: &OpenDeskProps) -> Html {
         _ if latest.borrow().0 != shown => drop(latest.replace((shown, Box::default()))),
         _ => {}
     }
-    let language = languages
-        .all
-        .iter()
-        .find(|it| it.code == editor.state().language && draft.texts.contains_key(&it.code))
-        .cloned();
+    let written = || languages.all.iter().filter(|it| draft.texts.contains_key(&it.code));
+    let language = written().find(|it| it.code == editor.state().language).cloned();
     let files = use_memo((draft.clone(), language.clone()), |(draft, language)| {
         let files = LessonFiles::unhosted(Rc::new(draft.bundle()), LessonOrigin::File)?;
         Ok::<_, Text>(language.iter().fold(files, LessonFiles::in_language))
@@ -87,12 +68,8 @@ fn OpenDesk(props: &OpenDeskProps) -> Html {
     let (is_assigning, is_previewing) = (use_state_eq(|| false), use_state_eq(|| false));
     let (assign, flip, was_previewing) = (is_assigning.setter(), is_previewing.setter(), *is_previewing);
     let assign = Callback::from(move |is_open| assign.set(is_open));
-    let texts = languages
-        .all
-        .iter()
-        .filter(|it| draft.texts.contains_key(&it.code))
-        .map(|it| (it.code.clone(), it.name.clone()));
-    let ((can_undo, can_redo), texts) = (editor.can_go(), Vec::from_iter(texts));
+    let texts = Vec::from_iter(written().map(|it| (it.code.clone(), it.name.clone())));
+    let (can_undo, can_redo) = editor.can_go();
     let title = editor.text(&Spot::Title(String::new()));
     html! {
         <div class="desk" data-previewing={is_previewing.to_string()}>

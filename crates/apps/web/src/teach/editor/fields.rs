@@ -3,7 +3,8 @@
 use serde_json::Value;
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::{
-    AttrValue, Callback, Event, Html, InputEvent, Properties, TargetCast, component, html, use_effect, use_node_ref,
+    AttrValue, Callback, Event, Html, InputEvent, MouseEvent, Properties, TargetCast, component, html, use_effect,
+    use_node_ref,
 };
 
 use super::{markdown::Spot, state::Editor};
@@ -71,9 +72,29 @@ fn List(ListProps { name, label, options, chosen, on_choose }: &ListProps) -> Ht
     html! { <label class="field">{ label }<select ref={place} {name} {onchange}>{ for options.iter().map(|words| html! { <option>{ words }</option> }) }</select></label> }
 }
 
+fn draw_list(props: ListProps) -> Html {
+    html! { <List ..props /> }
+}
+
+pub fn checkbox(name: String, label: String, checked: bool, onchange: Callback<Event>) -> Html {
+    html! { <label class="check"><input type="checkbox" {name} {checked} {onchange} />{ label }</label> }
+}
+
+/// A titled group of controls. `class` says how they're laid out.
+pub fn group(legend: String, class: &'static str, controls: Html) -> Html {
+    html! { <fieldset><legend>{ legend }</legend><div {class}>{ controls }</div></fieldset> }
+}
+
+/// It's boxed, because each of the forms' many closures would otherwise add a copy of a control to the download.
+type Handler<T> = Box<dyn Fn(&Editor, T)>;
+
 impl Editor {
     /// A callback that calls `run` with the editor.
     pub fn on<T: 'static>(&self, run: impl Fn(&Self, T) + 'static) -> Callback<T> {
+        self.on_boxed(Box::new(run))
+    }
+
+    fn on_boxed<T: 'static>(&self, run: Handler<T>) -> Callback<T> {
         let editor = self.clone();
         Callback::from(move |value| run(&editor, value))
     }
@@ -87,10 +108,20 @@ impl Editor {
     /// A list to choose from. If the `current` value isn't among the `options`, it comes first.
     pub fn list<T: Clone + PartialEq + 'static>(
         &self,
+        name: (&str, String),
+        current: (T, String),
+        options: Vec<(T, String)>,
+        choose: impl Fn(&Self, T) + 'static,
+    ) -> Html {
+        self.boxed_list(name, current, options, Box::new(choose))
+    }
+
+    fn boxed_list<T: Clone + PartialEq + 'static>(
+        &self,
         (name, label): (&str, String),
         current: (T, String),
         mut options: Vec<(T, String)>,
-        choose: impl Fn(&Self, T) + 'static,
+        choose: Handler<T>,
     ) -> Html {
         let chosen = options.iter().position(|(value, _)| *value == current.0).unwrap_or_else(|| {
             options.insert(0, current);
@@ -99,7 +130,7 @@ impl Editor {
         let (values, options): (Vec<T>, Vec<String>) = options.into_iter().unzip();
         let on_choose = self
             .on(move |editor, index: usize| values.get(index).into_iter().for_each(|it| choose(editor, it.clone())));
-        html! { <List name={name.to_owned()} {label} {options} {chosen} {on_choose} /> }
+        draw_list(ListProps { name: name.to_owned().into(), label, options, chosen, on_choose })
     }
 
     /// A list that chooses the value at a JSON pointer.
@@ -108,23 +139,26 @@ impl Editor {
         self.list(name, current, options, move |editor, value| editor.edit(|draft| draft.set(&path, value)))
     }
 
-    pub fn checkbox(&self, name: &str, label: String, checked: bool, toggle: impl Fn(&Self) + 'static) -> Html {
-        html! { <label class="check"><input type="checkbox" name={name.to_owned()} {checked} onchange={self.on(move |editor, _| toggle(editor))} />{ label }</label> }
-    }
-
     pub fn button(&self, action: &'static str, label: String, press: impl Fn(&Self) + 'static) -> Html {
         html! { <button class="btn small" data-action={action} onclick={self.on(move |editor, _| press(editor))}>{ label }</button> }
     }
 
     pub fn icon_button(
         &self,
-        (action, icon): (&'static str, &str),
+        names: (&'static str, &str),
         label: String,
         is_on: bool,
         press: impl Fn(&Self) + 'static,
     ) -> Html {
-        html! {
-            <button class="icon-btn" data-action={action} aria-label={label.clone()} title={label} disabled={!is_on} onclick={self.on(move |editor, _| press(editor))}>{ draw_icon(icon) }</button>
-        }
+        icon_button(names, label, is_on, self.on(move |editor, _| press(editor)))
     }
+}
+
+fn icon_button(
+    (action, icon): (&'static str, &str),
+    label: String,
+    is_on: bool,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! { <button class="icon-btn" data-action={action} aria-label={label.clone()} title={label} disabled={!is_on} {onclick}>{ draw_icon(icon) }</button> }
 }

@@ -23,6 +23,10 @@ impl Draft {
     pub fn keeping_rules(&mut self, change: impl FnOnce(&mut Self)) {
         let before = self.game();
         change(self);
+        self.restore_rules(before);
+    }
+
+    fn restore_rules(&mut self, before: Option<Game>) {
         let Some((before, after)) = before.zip(self.game()) else { return };
         let (right, still_right) = (before.options_at(before.steps.len()), after.options_at(after.steps.len()));
         let is_step = |id: &String| after.steps.iter().any(|step| step.id() == id);

@@ -27,10 +27,8 @@ pub fn lesson_form(editor: &Editor, choices: &Choices) -> Html {
         |editor, minutes| editor.edit(|draft| draft.set("/minutes", minutes)),
     );
     let file = |(name, lines): (&String, &Value)| {
-        let (text, path) = (
-            Vec::from_iter(lines.as_array().into_iter().flatten().filter_map(Value::as_str)).join("\n"),
-            format!("/files/{name}"),
-        );
+        let text = Vec::from_iter(lines.as_array().into_iter().flatten().filter_map(Value::as_str)).join("\n");
+        let path = format!("/files/{name}");
         let on_input = editor.on(move |editor, code: String| {
             editor.type_into(Some(path.clone()), |draft| draft.set(&path, code.lines().collect()))
         });

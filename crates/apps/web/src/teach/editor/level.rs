@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 use super::{
     draft::Draft,
     markdown::Spot,
-    start::{drafts, new_id},
+    start::{drafts, new_id, store},
 };
-use crate::files::{load_draft, save_draft};
+use crate::files::load_draft;
 
 /// The ID of the rules' section in a lesson that's made here.
 const SHEET: &str = "rules";
@@ -119,9 +119,7 @@ impl NewLevel {
         }
         let draft = self.added_to(draft);
         Lesson::parse(&draft.bundle().json).map_err(|fault| fault.text())?;
-        if !save_draft(draft.id(), &draft.bundle()) {
-            return Err(Text::new("editor-no-storage"));
-        }
+        store(&draft)?;
         Ok((draft.id().to_owned(), draft.step_id(draft.step_count() - 1)))
     }
 }

@@ -20,7 +20,7 @@ mod step_form;
 mod tests;
 mod words;
 
-pub use desk::{Desk, Preview};
+pub use desk::{Desk, Preview, open_draft};
 pub use fields::TextField;
 pub use level::NewLevel;
 pub use sharing::{Sharing, verdict};

@@ -11,6 +11,7 @@ use yew::{Html, html};
 
 use super::{
     draft::{Draft, unused_id},
+    fields::{checkbox, group},
     markdown::Spot,
     state::Editor,
     words::{action_words, goal_words, verb_name},
@@ -90,15 +91,12 @@ fn toggle_verb(draft: &mut Draft, path: &str, verb: &str) {
     }
     // A message that doesn't wait is hard to catch.
     let (hold, is_puzzle) = (format!("{path}/puzzle/hold"), draft.get(&format!("{path}/puzzle")).is_object());
-    if is_puzzle
-        && VERBS[..3].contains(&verb)
-        && draft.list(&controls).contains(&json!(verb))
-        && draft.list(&hold).is_empty()
-    {
+    let is_allowed = draft.list(&controls).contains(&json!(verb));
+    if is_puzzle && VERBS[..3].contains(&verb) && is_allowed && draft.list(&hold).is_empty() {
         draft.set(&hold, json!(["*"]));
     }
     let buttons = format!("{path}/puzzle/buttons");
-    if !draft.list(&buttons).is_empty() && !draft.list(&controls).contains(&json!(verb)) {
+    if !draft.list(&buttons).is_empty() && !is_allowed {
         let uses = |button: &Value| {
             button["acts"].as_array().into_iter().flatten().any(|it| it.as_str().is_some_and(|it| it.starts_with(verb)))
         };
@@ -111,9 +109,8 @@ pub fn moves(editor: &Editor, step: usize, choices: &Choices) -> Html {
     let controls = draft.get(&format!("{path}/controls"));
     let verb = |verb: &'static str| {
         let (path, is_on) = (path.clone(), controls.as_array().is_none_or(|verbs| verbs.contains(&json!(verb))));
-        editor.checkbox(&format!("allow-{verb}"), verb_name(verb), is_on, move |editor| {
-            editor.edit_step(step, |draft| toggle_verb(draft, &path, verb))
-        })
+        let onchange = editor.on(move |editor, _| editor.edit_step(step, |draft| toggle_verb(draft, &path, verb)));
+        checkbox(format!("allow-{verb}"), verb_name(verb), is_on, onchange)
     };
     let limit = |(item, count): (&String, &Value)| {
         let (path, label) = (format!("{path}/budget/{item}"), say(&Text::new(format!("budget-{item}"))));
@@ -128,18 +125,17 @@ pub fn moves(editor: &Editor, step: usize, choices: &Choices) -> Html {
     let kind = |kind: &str| {
         let (hold, own, is_on) = (hold.clone(), kind.to_owned(), draft.list(&hold).contains(&json!(kind)));
         let label = if kind == "*" { t!("editor-hold-all") } else { kind.to_owned() };
-        editor.checkbox(&format!("hold-{kind}"), label, is_on, move |editor| {
-            editor.edit_step(step, |draft| toggle(draft, &hold, &own))
-        })
+        let onchange = editor.on(move |editor, _| editor.edit_step(step, |draft| toggle(draft, &hold, &own)));
+        checkbox(format!("hold-{kind}"), label, is_on, onchange)
     };
     html! {
         <>
-            <fieldset><legend>{ t!("editor-moves") }</legend><div class="checks">{ for VERBS.map(verb) }</div></fieldset>
+            { group(t!("editor-moves"), "checks", VERBS.into_iter().map(verb).collect()) }
             if let Some(budget) = draft.get(&format!("{path}/budget")).as_object().filter(|budget| !budget.is_empty()) {
-                <fieldset><legend>{ t!("editor-budget") }</legend><div class="pairs">{ for budget.iter().map(limit) }</div></fieldset>
+                { group(t!("editor-budget"), "pairs", budget.iter().map(limit).collect()) }
             }
             if draft.get(&format!("{path}/puzzle")).is_object() {
-                <fieldset><legend>{ t!("editor-hold") }</legend><div class="checks">{ for patterns.chain(choices.kinds.iter().map(String::as_str)).map(kind) }</div></fieldset>
+                { group(t!("editor-hold"), "checks", patterns.chain(choices.kinds.iter().map(String::as_str)).map(kind).collect()) }
                 { buttons(editor, step, choices) }
             } else {
                 <p class="note">{ t!("editor-no-waits") }</p>

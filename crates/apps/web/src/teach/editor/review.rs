@@ -106,8 +106,7 @@ impl Review {
             let button = Some(editor.text(&Spot::Name(id.clone(), name.clone()))).filter(|words| !words.is_empty());
             html! { <span>{ button.unwrap_or_else(|| action_words(name)) }{ " " }<small>{ time(*at as i64) }</small></span> }
         };
-        let report =
-            if let Loaded::Ready(all) = &self.reports { all.iter().find(|report| report.step == id) } else { None };
+        let report = self.reports.ready().and_then(|all| all.iter().find(|report| report.step == id));
         html! {
             if draft.get(&format!("{}/puzzle", draft.path(step))).is_object() {
                 <section class="solver" data-solved={report.map(|_| id.clone())}>

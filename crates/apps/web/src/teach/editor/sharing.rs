@@ -3,15 +3,14 @@
 use std::rc::Rc;
 
 use quorum_lesson::BoardRun;
-use quorum_scene::i18n::say;
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
-use super::{fields::TextField, level::NewLevel};
+use super::{fields::TextField, level::NewLevel, start::go_to};
 use crate::{
     files::{LessonFiles, LessonOrigin},
-    platform::{query::Query, route::Route, site, use_task, use_translation},
+    platform::{use_task, use_translation},
     t,
-    widgets::{link_field, when_loaded},
+    widgets::{alert, link_field, when_loaded},
 };
 
 const TEXT_MAX: u32 = BoardRun::TEXT_MAX as u32;
@@ -41,8 +40,7 @@ pub fn Sharing(SharingProps { new, on_goal, on_story }: &SharingProps) -> Html {
             Ok((id, step)) => {
                 // The next level from this run has another one.
                 on_story.emit(String::new());
-                let query = Query { step: Some(step), ..Query::default() };
-                site::navigate(&(Route::Editor(Some(id)).href() + &query.suffix()));
+                go_to(id, Some(step));
             }
             Err(why) => problem.set(Some(why)),
         };
@@ -61,7 +59,7 @@ pub fn Sharing(SharingProps { new, on_goal, on_story }: &SharingProps) -> Html {
                 { add(t!("editor-capture-new"), None) }
                 { for new.fitting_drafts(&language).into_iter().map(|(title, id)| add(t!("editor-capture-add", title = title), Some(id))) }
             </p>
-            if let Some(why) = &*problem { <p class="lost-ink" role="alert">{ say(why) }</p> }
+            if let Some(why) = &*problem { { alert(why) } }
         </div>
     }
 }

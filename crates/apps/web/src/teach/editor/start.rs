@@ -7,10 +7,7 @@ use quorum_lesson::{
     Bundle, CapturedStep, Lesson, Step, ToolRequest,
     author::{Answer, Work},
 };
-use quorum_scene::{
-    Recording, Scenario,
-    i18n::{Language, say},
-};
+use quorum_scene::{Recording, Scenario, i18n::Language};
 use yew::{Callback, Html, Properties, component, html, use_force_update, use_state, use_state_eq};
 
 use super::{
@@ -23,7 +20,7 @@ use crate::{
     platform::{browser::save_text, on_demand::Task, query::Query, route::Route, site, use_task, use_translation},
     t,
     teach::{Tools, download_button, with_code},
-    widgets::{CopyField, Modal, draw_icon, when_loaded},
+    widgets::{CopyField, Modal, alert, draw_icon, when_loaded},
 };
 
 /// Students' work is stored by a lesson's ID, so no two lessons may share one.
@@ -43,11 +40,18 @@ pub(super) fn drafts(language: &str) -> Vec<(String, Draft)> {
 
 /// Stores a draft, and opens it at a step.
 fn open(draft: &Draft, step: Option<String>) -> Result<(), Text> {
-    if !save_draft(draft.id(), &draft.bundle()) {
-        return Err(Text::new("editor-no-storage"));
-    }
-    site::navigate(&(Route::Editor(Some(draft.id().to_owned())).href() + &Query { step, ..Query::default() }.suffix()));
+    store(draft)?;
+    go_to(draft.id().to_owned(), step);
     Ok(())
+}
+
+pub(super) fn store(draft: &Draft) -> Result<(), Text> {
+    save_draft(draft.id(), &draft.bundle()).then_some(()).ok_or_else(|| Text::new("editor-no-storage"))
+}
+
+/// Opens the stored draft with this ID at a step.
+pub(super) fn go_to(id: String, step: Option<String>) {
+    site::navigate(&(Route::Editor(Some(id)).href() + &Query { step, ..Query::default() }.suffix()));
 }
 
 #[derive(Properties, PartialEq)]
@@ -200,7 +204,7 @@ pub fn DraftList(props: &DraftListProps) -> Html {
                 <p>{ t!("editor-how-level") }{ " " }<a data-action="make-level" href={Route::by_hand().href()}>{ t!("level-make") }</a></p>
                 <p>{ t!("editor-how-copy") }</p>
             }
-            if let Some(why) = &*problem { <p class="lost-ink" role="alert">{ say(why) }</p> }
+            if let Some(why) = &*problem { { alert(why) } }
             if !all.is_empty() || !deleted.is_empty() {
                 <h2>{ t!("editor-drafts") }</h2>
                 <p>{ t!("editor-drafts-about") }</p>

@@ -14,12 +14,12 @@ use quorum_lesson::{
 use quorum_protocol_list::IDS;
 use serde_json::Value;
 use wasm_bindgen_futures::spawn_local;
-use yew::{UseForceUpdateHandle, hook, use_effect_with, use_force_update, use_mut_ref};
+use yew::{UseForceUpdateHandle, hook, use_force_update, use_mut_ref};
 
 use super::{draft::Draft, markdown::Spot, words::suggestions};
 use crate::{
     files::{load_draft, save_draft},
-    platform::fetch_text,
+    platform::{fetch_text, on_demand::Task, use_listeners},
     teach::Tools,
 };
 
@@ -89,15 +89,13 @@ pub fn use_editor(draft: Rc<Draft>, predicates: Rc<Vec<Predicate>>, step: usize,
     };
     let editor = Editor { state: use_mut_ref(state), predicates, redraw: use_force_update() };
     let own = editor.clone();
-    use_effect_with((), move |()| {
-        let listener = EventListener::new(&gloo::utils::window(), "storage", move |_| {
-            let stored = load_draft(own.draft().id()).filter(|it| own.state().is_saved && *it != own.draft().bundle());
-            if let Some(draft) = stored.as_ref().and_then(Draft::open) {
-                own.update(|state| state.done.push(std::mem::replace(&mut state.now, (Rc::new(draft), None))));
-            }
-        });
-        move || drop(listener)
-    });
+    let follow = move |_: &web_sys::Event| {
+        let stored = load_draft(own.draft().id()).filter(|it| own.state().is_saved && *it != own.draft().bundle());
+        if let Some(draft) = stored.as_ref().and_then(Draft::open) {
+            own.update(|state| state.done.push(std::mem::replace(&mut state.now, (Rc::new(draft), None))));
+        }
+    };
+    use_listeners(Box::new(|| vec![EventListener::new(&gloo::utils::window(), "storage", follow)]));
     editor
 }
 
@@ -197,28 +195,28 @@ impl Editor {
 
     fn settle_later(&self, step: usize) {
         let editor = self.clone();
-        self.spawn(async move { editor.settle(step, step).await });
+        self.spawn(Box::pin(async move { editor.settle(step, step).await }));
     }
 
     /// Lets the worker write a step again.
     pub fn rewrite(&self, step: usize, work: Work) {
         let editor = self.clone();
-        self.spawn(async move {
+        self.spawn(Box::pin(async move {
             let Some(new) = editor.ask_for_step(step, work).await? else { return Ok(()) };
             editor.edit(|draft| draft.keeping_rules(|draft| draft.set(&format!("/steps/{step}"), new)));
             editor.settle(step + 1, step).await
-        });
+        }));
     }
 
     /// Lets the worker make a step from the run of `source`, and opens it.
     pub fn add(&self, kind: &str, source: usize, index: usize) {
         let (editor, work) = (self.clone(), Work::Add(kind.to_owned()));
-        self.spawn(async move {
+        self.spawn(Box::pin(async move {
             let Some(new) = editor.ask_for_step(source, work).await? else { return Ok(()) };
             editor.edit(|draft| drop(draft.insert(index, new)));
             editor.select(Some(index));
             Ok(())
-        });
+        }));
     }
 
     /// Settles the steps from `first` on that use the run of `step`.
@@ -241,7 +239,7 @@ impl Editor {
         }
     }
 
-    fn spawn(&self, task: impl Future<Output = Result<(), Text>> + 'static) {
+    fn spawn(&self, task: Task<Result<(), Text>>) {
         self.update(|state| (state.waiting, state.problem) = (state.waiting + 1, None));
         let editor = self.clone();
         spawn_local(async move {

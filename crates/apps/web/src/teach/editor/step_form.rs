@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use yew::{Html, html};
 
 use super::{
+    fields::group,
     lab_form::{self, lab_fields},
     lesson_form::name_field,
     level_form::level_fields,
@@ -98,12 +99,8 @@ pub fn step_form(editor: &Editor, step: usize, choices: &Choices, solver: Html) 
     let draft = editor.draft();
     let (id, kind, path) = (draft.step_id(step), draft.kind(step), draft.path(step));
     let part = |name: &str, label| {
-        editor.text_field(
-            &format!("part-{}", name.to_lowercase()),
-            label,
-            Spot::Part(id.clone(), name.to_owned()),
-            None,
-        )
+        let spot = Spot::Part(id.clone(), name.to_owned());
+        editor.text_field(&format!("part-{}", name.to_lowercase()), label, spot, None)
     };
     let (text, is_puzzle) = (draft.text(&editor.state().language), ["reach", "break"].contains(&kind));
     let buttons = draft.list(&format!("{path}/puzzle/buttons"));
@@ -130,7 +127,7 @@ pub fn step_form(editor: &Editor, step: usize, choices: &Choices, solver: Html) 
             if !["sheet", "tour", "exam"].contains(&kind) { { part("Hint", t!("editor-hint")) } }
             if !["tour", "exam"].contains(&kind) { { part("Then", t!("editor-then")) } }
             { for text.parts(&id).iter().filter(|name| !OWN_FIELDS.contains(&name.as_str())).map(|name| part(name, name.clone())) }
-            if !names.is_empty() { <fieldset><legend>{ t!("editor-names") }</legend><div class="pairs">{ for names.iter().map(|(name, _)| name_field(editor, &id, name)) }</div></fieldset> }
+            if !names.is_empty() { { group(t!("editor-names"), "pairs", names.iter().map(|(name, _)| name_field(editor, &id, name)).collect()) } }
             if kind != "quiz" && !choices.views.is_empty() { { editor.value_list(("view", t!("editor-view")), format!("{path}/views"), views) } }
         </>
     }

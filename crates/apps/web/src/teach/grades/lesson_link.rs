@@ -1,14 +1,10 @@
 //! The field for the link of a lesson or a level that the instructor has no file of.
 
-use std::rc::Rc;
-
-use quorum_kernel::Text;
-use quorum_lesson::Bundle;
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use crate::{
     files::{LessonFiles, LessonOrigin},
-    platform::{unpack, use_task, use_translation},
+    platform::{use_task, use_translation},
     t,
     teach::editor::TextField,
     widgets::when_loaded,
@@ -33,8 +29,7 @@ pub fn LessonLink(props: &LessonLinkProps) -> Html {
             return Ok(());
         }
         let payload = link.split_once("#/open/").and_then(|(_, rest)| rest.split(['/', '?']).next());
-        let json = unpack(payload.unwrap_or_default()).await.map_err(|_| Text::new("lesson-bad-link"))?;
-        LessonFiles::unhosted(Rc::new(Bundle::new(json)), LessonOrigin::File)?.keep_in_tab();
+        LessonFiles::unpack(payload.unwrap_or_default(), LessonOrigin::File).await?.keep_in_tab();
         on_open.emit(());
         Ok(())
     });

@@ -20,7 +20,7 @@ use crate::{
     platform::{Loaded, use_task, use_title, use_translation},
     t,
     teach::{Tools, download_button, with_code},
-    widgets::{Crumb, FilePicker, Header, when_loaded},
+    widgets::{FilePicker, Header, when_loaded},
 };
 use import::{assignment_field, remarks};
 use lesson_link::LessonLink;
@@ -73,7 +73,7 @@ pub fn GradesPage(props: &GradesPageProps) -> Html {
     };
     html! {
         <div class="notice">
-            <Header crumb={None::<Crumb>} />
+            <Header />
             <main class="grades share">
                 <h1>{ t!("grades-title") }</h1>
                 <p>{ t!("grades-about") }</p>
