@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{Choice, CompactCollect, Options, Setting, Text};
+use quorum_kernel::{CompactCollect, Options, Setting, Text};
 use quorum_protocol_list::listing;
 use quorum_scene::{Link, Network, Scenario};
 
@@ -141,24 +141,18 @@ impl Form {
         if let Some(field) = Field::ALL.into_iter().find(|field| self.error(*field).is_some()) {
             return Err(field);
         }
-        let Choice { servers, clients, mutant, options, program } = self.choice().ok_or(Field::Servers)?;
         Ok(Scenario {
-            program,
+            program: None,
             protocol: self.protocol.clone(),
-            servers,
-            clients,
-            mutant,
-            options,
+            servers: self.count(Field::Servers).ok_or(Field::Servers)?,
+            clients: self.count(Field::Clients).ok_or(Field::Clients)?,
+            mutant: self.mutant.clone(),
+            options: self.options(),
             seed: self.seed().ok_or(Field::Seed)?,
             network: Network { default: self.link().ok_or(Field::Latency)?, ..Network::default() },
             clocks: Default::default(),
             script: Vec::new(),
         })
-    }
-
-    fn choice(&self) -> Option<Choice> {
-        let (servers, clients) = (self.count(Field::Servers)?, self.count(Field::Clients)?);
-        Some(Choice { servers, clients, mutant: self.mutant.clone(), options: self.options(), program: None })
     }
 
     /// The protocol's settings, without those that aren't numbers.

@@ -9,14 +9,14 @@ use form::{Field, Form, PRESETS};
 use quorum_kernel::{Setting, Text};
 use quorum_protocol_list::{IDS, listing, protocols};
 use quorum_scene::{Link, Scenario, SettingView, i18n::say};
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, TargetCast, UseStateHandle, component, hook,
-    html, use_effect_with, use_memo, use_mut_ref, use_node_ref, use_state,
+    html, use_effect_with, use_memo, use_mut_ref, use_state,
 };
 
 use crate::{
+    platform::focus,
     t,
     timed::{run::selection::Variant, widgets::draw_seed},
     widgets::draw_icon,
@@ -48,7 +48,6 @@ pub fn SetupPanel(props: &SetupPanelProps) -> Html {
     let form = use_form(&props.scenario);
     // Empty fields only count as errors once the reader has tried to run the cluster.
     let submitted = use_state(|| false);
-    let place = use_node_ref();
     {
         let on_variant = props.on_variant.clone();
         let variant = Variant { protocol: form.protocol.clone(), mutant: form.mutant.clone() };
@@ -58,35 +57,23 @@ pub fn SetupPanel(props: &SetupPanelProps) -> Html {
     let settings = chosen.map(|view| view.settings.clone()).unwrap_or_default();
     let has_wrong_setting = settings.iter().any(|view| form.setting_error(&view.setting).is_some());
     let submit = {
-        let (form, submitted, on_open, place) = (form.clone(), submitted.clone(), props.on_open.clone(), place.clone());
+        let (form, submitted, on_open) = (form.clone(), submitted.clone(), props.on_open.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
             submitted.set(true);
             match form.scenario() {
                 Ok(_) if has_wrong_setting => {}
                 Ok(scenario) => on_open.emit(scenario),
-                Err(field) => focus(place.cast(), field),
+                Err(field) => focus(&format!("form.setup [name={}]", name(field))),
             }
         }
     };
-    let choose_protocol = {
-        let (form, register) = (form.clone(), register.clone());
-        move |event: Event| {
-            let id = event.target_unchecked_into::<HtmlSelectElement>().value();
-            if let Some(view) = register.iter().find(|view| view.id == id) {
-                form.set(Form::of(&view.scenario(SEED)));
-            }
-        }
-    };
-    let changing = form.clone();
-    let on_variants = Callback::from(move |mutant| {
-        let mut next = Form::clone(&changing);
-        next.mutant = mutant;
-        changing.set(next);
-    });
+    let choose_protocol =
+        edit(&form, |form, id: String| *form = Form::of(&default_scenario(Some(&id)))).reform(chosen_value);
+    let on_variants = edit(&form, |form, mutant| form.mutant = mutant);
     let row = |field: Field, words: String| input(&form, field, words, *submitted);
     html! {
-        <form class="setup" onsubmit={submit} ref={place} novalidate=true>
+        <form class="setup" onsubmit={submit} novalidate=true>
             <div class="scroll">
                 <p>{ t!("sandbox-words") }</p>
                 <label class="field">{ t!("protocol") }
@@ -123,7 +110,7 @@ pub fn SetupPanel(props: &SetupPanelProps) -> Html {
                 <div class="field seed-row">
                     { row(Field::Seed, t!("seed-field")) }
                     <button type="button" class="icon-btn" data-action="draw-seed" aria-label={t!("seed-draw")} title={t!("seed-draw")}
-                        onclick={edit(&form, |form| form.set(Field::Seed, draw_seed()))}>{ draw_icon("dice") }</button>
+                        onclick={edit(&form, |form, _| form.set(Field::Seed, draw_seed()))}>{ draw_icon("dice") }</button>
                     <small>{ t!("seed-words") }</small>
                 </div>
                 if let Some(open) = chosen.filter(|view| view.id == props.scenario.protocol) {
@@ -155,13 +142,21 @@ fn use_form(scenario: &Scenario) -> UseStateHandle<Form> {
 }
 
 /// A callback that updates the form after an event.
-fn edit<E>(form: &UseStateHandle<Form>, change: impl Fn(&mut Form) + 'static) -> Callback<E> {
+fn edit<E>(form: &UseStateHandle<Form>, change: impl Fn(&mut Form, E) + 'static) -> Callback<E> {
     let form = form.clone();
-    Callback::from(move |_| {
+    Callback::from(move |event| {
         let mut next = (*form).clone();
-        change(&mut next);
+        change(&mut next, event);
         form.set(next);
     })
+}
+
+fn typed_text(event: InputEvent) -> String {
+    event.target_unchecked_into::<HtmlInputElement>().value()
+}
+
+fn chosen_value(event: Event) -> String {
+    event.target_unchecked_into::<HtmlSelectElement>().value()
 }
 
 const fn name(field: Field) -> &'static str {
@@ -181,14 +176,7 @@ fn input(form: &UseStateHandle<Form>, field: Field, words: String, submitted: bo
     let name = name(field);
     let typed = form.get(field).to_owned();
     let error = form.error(field).filter(|_| submitted || !typed.is_empty());
-    let oninput = {
-        let form = form.clone();
-        move |event: InputEvent| {
-            let mut next = (*form).clone();
-            next.set(field, event.target_unchecked_into::<HtmlInputElement>().value());
-            form.set(next);
-        }
-    };
+    let oninput = edit(form, move |form, event| form.set(field, typed_text(event)));
     let error_id = format!("fault-{name}");
     html! {
         <label>
@@ -206,26 +194,18 @@ fn setting_row(form: &UseStateHandle<Form>, view: &SettingView) -> Html {
     let SettingView { setting, title: words, values } = view;
     let Setting { id, min, max, .. } = *setting;
     let error = form.setting_error(setting);
-    let set = {
-        let form = form.clone();
-        move |typed: String| {
-            let mut next = (*form).clone();
-            next.set_setting(id, typed);
-            form.set(next);
-        }
-    };
+    let set = edit(form, move |form, typed| form.set_setting(id, typed));
     if setting.is_switch() {
         let checked = form.setting(setting).trim() == "1";
-        let onchange = move |event: Event| {
-            set(u32::from(event.target_unchecked_into::<HtmlInputElement>().checked()).to_string());
-        };
+        let onchange = set
+            .reform(|event: Event| u32::from(event.target_unchecked_into::<HtmlInputElement>().checked()).to_string());
         return html! {
             <label class="check"><input type="checkbox" name={id} {checked} {onchange} />{ " " }{ say(words) }</label>
         };
     }
     if !values.is_empty() {
         let chosen = form.setting(setting);
-        let onchange = move |event: Event| set(event.target_unchecked_into::<HtmlSelectElement>().value());
+        let onchange = set.reform(chosen_value);
         let values = (min..).zip(values).map(|(value, name)| (value.to_string(), name));
         return html! {
             <label class="field">{ say(words) }
@@ -235,7 +215,7 @@ fn setting_row(form: &UseStateHandle<Form>, view: &SettingView) -> Html {
             </label>
         };
     }
-    let oninput = move |event: InputEvent| set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let oninput = set.reform(typed_text);
     let error_id = format!("fault-{id}");
     html! {
         <label class="field">
@@ -255,16 +235,8 @@ fn presets(form: &UseStateHandle<Form>) -> Html {
         let (id, wanted) = (*id, *wanted);
         html! {
             <button type="button" key={id} class="btn small" data-preset={id} aria-pressed={(link == Some(wanted)).to_string()}
-                onclick={edit(form, move |form| form.set_link(wanted))}>{ say(&Text::new(id)) }</button>
+                onclick={edit(form, move |form, _| form.set_link(wanted))}>{ say(&Text::new(id)) }</button>
         }
     };
     html! { <div class="presets" role="group" aria-label={t!("network")}>{ for PRESETS.iter().map(preset) }</div> }
-}
-
-/// Focuses a field of the form.
-fn focus(place: Option<HtmlElement>, field: Field) {
-    let found = place.and_then(|place| place.query_selector(&format!("[name={}]", name(field))).ok().flatten());
-    if let Some(input) = found.and_then(|input| input.dyn_into::<HtmlElement>().ok()) {
-        let _unfocused = input.focus();
-    }
 }

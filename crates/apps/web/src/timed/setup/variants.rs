@@ -1,7 +1,7 @@
 //! Chooses buggy variants. Each choice offers one more.
 
 use quorum_kernel::joined_ids;
-use quorum_protocol_list::protocols;
+use quorum_protocol_list::listing;
 use quorum_scene::i18n::say;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, html};
@@ -15,7 +15,7 @@ pub fn variant_choosers(
     mutant: Option<&str>,
     on_change: Option<&Callback<Option<String>>>,
 ) -> Html {
-    let known = protocols().into_iter().find(|view| view.id == protocol).map(|view| view.mutants).unwrap_or_default();
+    let known = listing(protocol).map(|listing| listing.view.mutants).unwrap_or_default();
     let chosen: Vec<String> = joined_ids(mutant).map(str::to_owned).collect();
     let chooser = |place: usize| {
         let (own, all) = (chosen.get(place), chosen.clone());
