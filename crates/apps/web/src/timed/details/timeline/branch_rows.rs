@@ -86,7 +86,7 @@ impl<'a> BranchRows<'a> {
 
 /// Draws the marks that `pick` selects as a single SVG path. A run has hundreds of marks, and the page redraws them
 /// after every event.
-pub fn marks(scale: &Scale, row: usize, marks: &[MarkView], pick: impl Fn(&MarkView) -> bool) -> String {
+pub fn marks(scale: &Scale, row: usize, marks: &[MarkView], pick: &dyn Fn(&MarkView) -> bool) -> String {
     let stroke = format!(" {:.1}v10", BranchRows::y(row) - 5.0);
     let mut path = String::new();
     let mut last = f64::NEG_INFINITY;
@@ -160,7 +160,7 @@ mod tests {
         let scale = Scale { from_us: 0, span_us: 1_000_000, width: 116.0 };
         let crowd: Vec<MarkView> =
             (0..1000).map(|i| MarkView { time_us: i * 1000, event: 0, tone: None, is_manual: false }).collect();
-        let drawn = marks(&scale, 0, &crowd, |_| true).matches('M').count();
+        let drawn = marks(&scale, 0, &crowd, &|_| true).matches('M').count();
         assert!((20..=50).contains(&drawn), "{drawn} marks on 100 px");
     }
 }

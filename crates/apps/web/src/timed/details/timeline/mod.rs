@@ -6,10 +6,9 @@ mod past;
 use std::rc::Rc;
 
 use branch_rows::{BranchRows, LINE, ROW, TONES, marks};
-use litemap::LiteMap;
 use past::draw_past;
 use quorum_scene::{BranchView, Command, Scene, i18n};
-use web_sys::{Element, PointerEvent};
+use web_sys::{Element, PointerEvent, WheelEvent};
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref};
 
 use super::views::{Axis, Scale, draw_axis};
@@ -55,16 +54,13 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
     use_painters(painters);
     use_row_in_view(&place, cursor_row);
     let height = timeline.branches.len() as f64 * ROW + 4.0;
-    let scrub = use_scrub(scene, scale, &place, props.on_jump.clone());
-    let zoom_to = |span: u64| {
-        let axis = axis.clone();
-        Callback::from(move |_: web_sys::MouseEvent| axis.zoom_to(span))
-    };
+    let scrub = scrubber(scene, scale, &place, props.on_jump.clone());
+    let zooming = axis.clone();
+    let on_zoom = Callback::from(move |span| zooming.zoom_to(span));
+    let zoom_to = |span: u64| on_zoom.reform(move |_| span);
     // Each notch of the mouse wheel zooms by a quarter.
-    let on_wheel = {
-        let axis = axis.clone();
-        move |event: web_sys::WheelEvent| axis.zoom_to(scale.zoomed(if event.delta_y() > 0.0 { 1.25 } else { 0.8 }))
-    };
+    let on_wheel =
+        on_zoom.reform(move |event: WheelEvent| scale.zoomed(if event.delta_y() > 0.0 { 1.25 } else { 0.8 }));
     let value = t!("timeline-value", us = clock.now_us, event = clock.event);
     html! {
         <div class={if scene.why.is_some() { "timeline asking" } else { "timeline" }}>
@@ -113,8 +109,7 @@ fn use_row_in_view(place: &NodeRef, row: usize) {
 }
 
 /// Moves the cursor when the reader presses or drags. A press on another branch switches to that branch first.
-#[yew::hook]
-fn use_scrub(scene: &Rc<Scene>, scale: Scale, place: &NodeRef, on_jump: Callback<Command>) -> Callback<PointerEvent> {
+fn scrubber(scene: &Rc<Scene>, scale: Scale, place: &NodeRef, on_jump: Callback<Command>) -> Callback<PointerEvent> {
     let (scene, place) = (scene.clone(), place.clone());
     Callback::from(move |event: PointerEvent| {
         let Some(rows) = place.cast::<Element>() else { return };
@@ -199,8 +194,8 @@ fn first_action(branch: &BranchView) -> Option<String> {
 fn draw_marks(branch: &BranchView, scale: &Scale, row: usize, shared: Option<u64>) -> Html {
     let until = shared.unwrap_or(0);
     let all = &branch.marks;
-    let grey = marks(scale, row, all, |mark| mark.time_us > until && !mark.is_manual);
-    let plain = marks(scale, row, all, |mark| mark.time_us <= until && mark.tone.is_none() && !mark.is_manual);
+    let grey = marks(scale, row, all, &|mark| mark.time_us > until && !mark.is_manual);
+    let plain = marks(scale, row, all, &|mark| mark.time_us <= until && mark.tone.is_none() && !mark.is_manual);
     let y = BranchRows::y(row);
     let manual_marks = all.iter().filter(|mark| mark.is_manual).map(|mark| {
         let x = scale.x(mark.time_us as f64);
@@ -212,7 +207,7 @@ fn draw_marks(branch: &BranchView, scale: &Scale, row: usize, shared: Option<u64
             <path class="marks grey" d={grey} />
             <path class="marks plain" d={plain} />
             { for TONES.iter().map(|tone| {
-                let d = marks(scale, row, all, |mark| mark.time_us <= until && mark.tone == Some(*tone) && !mark.is_manual);
+                let d = marks(scale, row, all, &|mark| mark.time_us <= until && mark.tone == Some(*tone) && !mark.is_manual);
                 html! { if !d.is_empty() { <path class={format!("marks {}", tone_class(*tone))} {d} /> } }
             }) }
             <>{ for manual_marks }</>
@@ -224,7 +219,7 @@ fn draw_marks(branch: &BranchView, scale: &Scale, row: usize, shared: Option<u64
 fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
     let mut drawn = Vec::new();
     // Where the last name on each row ends, so that the next one doesn't overlap it.
-    let mut taken: LiteMap<usize, f64> = LiteMap::new_vec();
+    let mut taken = vec![f64::NEG_INFINITY; scene.timeline.branches.len().max(1)];
     for era in &scene.timeline.eras {
         let ends = era.to_us.map_or(f64::INFINITY, |to_us| scale.x(to_us as f64));
         let start = scale.x(era.from_us as f64);
@@ -239,10 +234,10 @@ fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
         let row = rows.row_at(era.from_us);
         let (tick, baseline) = (BranchRows::y(row) - 16.0, row as f64 * ROW + LINE - 9.0);
         let x = x.min(scale.width - long).max(2.0);
-        if taken.get(&row).is_some_and(|end| x < end + 8.0) {
+        if x < taken[row] + 8.0 {
             continue;
         }
-        taken.insert(row, x + long);
+        taken[row] = x + long;
         drawn.push(html! {
             <g key={format!("era {}", era.from_us)} class="era">
                 if era.from_us > 0 && start > 0.0 { <path d={format!("M{start:.1} {tick:.1}v16")} /> }

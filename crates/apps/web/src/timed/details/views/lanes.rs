@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorum_kernel::CompactSort;
 use quorum_scene::{BarView, LaneView, LanesView, PointView, Scene, i18n::say};
-use yew::{Html, NodeRef, Properties, component, html, use_node_ref};
+use yew::{Html, NodeRef, Properties, classes, component, html, use_node_ref};
 
 use super::{
     Axis, Scale, draw_axis,
@@ -118,12 +118,8 @@ fn draw_down((from, to): (u64, Option<u64>), scale: &Scale, now_us: u64) -> Opti
 }
 
 fn draw_bar(bar: &BarView, placed: &PlacedBar, scale: &Scale, is_described: bool, painters: &mut Painters) -> Html {
-    let class = match (bar.faulty, bar.to_us) {
-        (true, Some(_)) => "bar faulty",
-        (true, None) => "bar faulty open",
-        (false, Some(_)) => "bar",
-        (false, None) => "bar open",
-    };
+    let class =
+        classes!("bar", bar.faulty.then_some("faulty"), bar.to_us.is_none().then_some("open"), tone_class(bar.tone));
     let PlacedBar { left, width, row, words, .. } = *placed;
     let place = move |width: f64| format!("left:{left:.1}px;width:{width:.1}px");
     let body = NodeRef::default();
@@ -138,7 +134,7 @@ fn draw_bar(bar: &BarView, placed: &PlacedBar, scale: &Scale, is_described: bool
     let tick = bar.tick.map(|(us, number)| (scale.x(us as f64), number));
     let tick = tick.filter(|(x, _)| (0.0..=scale.width).contains(x));
     html! {
-        <div class={format!("{class} {}", tone_class(bar.tone))}
+        <div {class}
             style={format!("top:{:.1}px", row as f64 * ROW)} title={is_described.then(|| bar_text(bar))}>
             if let Some(room) = words {
                 <span style={format!("left:{left:.1}px;max-width:{room:.1}px")}>{ if bar.faulty { "✕ " } else { "" } }{ say(&bar.label) }</span>

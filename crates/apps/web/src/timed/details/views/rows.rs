@@ -33,11 +33,8 @@ pub fn place(bars: &[BarView], scale: &Scale, now_us: u64) -> (Vec<PlacedBar>, u
     for (at, bar) in bars.iter().enumerate() {
         let end = bar.to_us.unwrap_or(u64::MAX);
         let row = taken.iter().position(|until| *until <= bar.from_us).unwrap_or(taken.len());
-        if row == taken.len() {
-            taken.push(end);
-        } else {
-            taken[row] = end;
-        }
+        taken.resize(taken.len().max(row + 1), 0);
+        taken[row] = end;
         let (left, right) = (scale.x(bar.from_us as f64), scale.x(bar.to_us.unwrap_or(now_us) as f64));
         if right < 0.0 || left > scale.width {
             continue;

@@ -60,17 +60,7 @@ impl Scale {
 
     /// A tick's label in seconds, with as many digits as the distance between ticks requires.
     pub fn tick_text(&self, us: u64, step_us: u64) -> String {
-        let digits = if step_us >= 1_000_000 {
-            0
-        } else if step_us >= 100_000 {
-            1
-        } else if step_us >= 10_000 {
-            2
-        } else if step_us >= 1_000 {
-            3
-        } else {
-            4
-        };
+        let digits = 6 - step_us.clamp(100, 1_000_000).ilog10() as usize;
         format!("{:.digits$} s", us as f64 / 1e6)
     }
 

@@ -15,18 +15,31 @@ const ROWS_MAX: usize = 200;
 
 /// One row per node: its color, its share of the ring, its number of points, and how many keys it stores.
 pub fn owners(ring: &Ring, nodes: &[NodeId]) -> Html {
+    let columns = [t!("board-node"), t!("ring-owns"), t!("ring-points"), t!("ring-answers"), t!("ring-copies")];
+    let rows = nodes.iter().map(|node| owner(ring, *node)).collect();
+    table("board ring-owners", "owners", say(&ring.title), &columns, rows)
+}
+
+fn table(class: &'static str, name: &'static str, title: String, columns: &[String], rows: Html) -> Html {
     html! {
-        <table class="board ring-owners" data-ring="owners">
-            <caption class="sr">{ say(&ring.title) }</caption>
-            <thead><tr>
-                <th scope="col">{ t!("board-node") }</th>
-                <th scope="col">{ t!("ring-owns") }</th>
-                <th scope="col">{ t!("ring-points") }</th>
-                <th scope="col">{ t!("ring-answers") }</th>
-                <th scope="col">{ t!("ring-copies") }</th>
-            </tr></thead>
-            <tbody>{ for nodes.iter().map(|node| owner(ring, *node)) }</tbody>
+        <table {class} data-ring={name}>
+            <caption class="sr">{ title }</caption>
+            <thead><tr>{ for columns.iter().map(|words| html! { <th scope="col">{ words }</th> }) }</tr></thead>
+            <tbody>{ rows }</tbody>
         </table>
+    }
+}
+
+/// A table of the first of `count` rows, which can be collapsed. Without rows, there's none.
+fn long_table(name: &'static str, title: String, columns: &[String], rows: Html, count: usize, open: bool) -> Html {
+    html! {
+        if count > 0 {
+            <details {open}>
+                <summary>{ &title }</summary>
+                { table("board", name, title, columns, rows) }
+                if count > ROWS_MAX { <p>{ t!("ring-more", n = count - ROWS_MAX) }</p> }
+            </details>
+        }
     }
 }
 
@@ -48,25 +61,9 @@ fn owner(ring: &Ring, node: NodeId) -> Html {
 
 /// One row per key.
 pub fn keys(ring: &Ring) -> Html {
-    if ring.keys.is_empty() {
-        return Html::default();
-    }
-    html! {
-        <details open=true>
-            <summary>{ t!("ring-keys", n = ring.keys.len()) }</summary>
-            <table class="board" data-ring="keys">
-                <caption class="sr">{ t!("ring-keys", n = ring.keys.len()) }</caption>
-                <thead><tr>
-                    <th scope="col">{ t!("ring-key") }</th>
-                    <th scope="col">{ t!("ring-place") }</th>
-                    <th scope="col">{ t!("ring-holders") }</th>
-                    <th scope="col">{ t!("ring-note") }</th>
-                </tr></thead>
-                <tbody>{ for ring.keys.iter().take(ROWS_MAX).map(key) }</tbody>
-            </table>
-            if let Some(more) = ring.keys.len().checked_sub(ROWS_MAX + 1) { <p>{ t!("ring-more", n = more + 1) }</p> }
-        </details>
-    }
+    let columns = [t!("ring-key"), t!("ring-place"), t!("ring-holders"), t!("ring-note")];
+    let (rows, count) = (ring.keys.iter().take(ROWS_MAX).map(key).collect(), ring.keys.len());
+    long_table("keys", t!("ring-keys", n = count), &columns, rows, count, true)
 }
 
 fn key(key: &RingKey) -> Html {
@@ -83,25 +80,9 @@ fn key(key: &RingKey) -> Html {
 
 /// One row per range.
 pub fn arcs(ring: &Ring) -> Html {
-    if ring.arcs.is_empty() {
-        return Html::default();
-    }
-    html! {
-        <details>
-            <summary>{ t!("ring-arcs", n = ring.arcs.len()) }</summary>
-            <table class="board" data-ring="arcs">
-                <caption class="sr">{ t!("ring-arcs", n = ring.arcs.len()) }</caption>
-                <thead><tr>
-                    <th scope="col">{ t!("ring-from") }</th>
-                    <th scope="col">{ t!("ring-to") }</th>
-                    <th scope="col">{ t!("ring-owner") }</th>
-                    <th scope="col">{ t!("ring-moving-to") }</th>
-                </tr></thead>
-                <tbody>{ for ring.arcs.iter().take(ROWS_MAX).map(arc) }</tbody>
-            </table>
-            if let Some(more) = ring.arcs.len().checked_sub(ROWS_MAX + 1) { <p>{ t!("ring-more", n = more + 1) }</p> }
-        </details>
-    }
+    let columns = [t!("ring-from"), t!("ring-to"), t!("ring-owner"), t!("ring-moving-to")];
+    let (rows, count) = (ring.arcs.iter().take(ROWS_MAX).map(arc).collect(), ring.arcs.len());
+    long_table("arcs", t!("ring-arcs", n = count), &columns, rows, count, false)
 }
 
 fn arc(arc: &RingArc) -> Html {

@@ -1,9 +1,5 @@
 //! What led to an event, and what it led to: along the lane of each node, and along delivered messages.
 
-use std::collections::BTreeMap;
-
-use litemap::LiteMap;
-use quorum_kernel::{CompactCollect, NodeId};
 use quorum_scene::{CausalPastView, DiagramBranch, DiagramMessage, DiagramPlace};
 
 /// How an event is related to the one that the reader points at.
@@ -23,8 +19,8 @@ pub enum Relation {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Relations {
     relations: Vec<Relation>,
-    /// The index of each event, by its number.
-    places: BTreeMap<u32, usize>,
+    /// Each event's number and index, in order.
+    places: Vec<(u32, usize)>,
 }
 
 impl Relations {
@@ -33,22 +29,19 @@ impl Relations {
         let events = &branch.events;
         let places = places(branch);
         let mut causes: Vec<Vec<usize>> = vec![Vec::new(); events.len()];
-        let mut last: LiteMap<NodeId, usize> = LiteMap::new_vec();
-        for (index, event) in events.iter().enumerate() {
-            if let DiagramPlace::Node(node) = event.place {
-                causes[index].extend(last.insert(node, index));
-            }
+        for (index, event) in events.iter().enumerate().filter(|(_, it)| matches!(it.place, DiagramPlace::Node(_))) {
+            causes[index].extend(events[..index].iter().rposition(|earlier| earlier.place == event.place));
         }
         for message in &branch.messages {
-            let ends = (places.get(&message.sent), message.ended.and_then(|event| places.get(&event)));
+            let ends = (index_of(&places, message.sent), message.ended.and_then(|event| index_of(&places, event)));
             if let (Some(sent), Some(ended)) = ends {
-                causes[*ended].push(*sent);
+                causes[ended].push(sent);
             }
         }
         let mut relations = vec![Relation::None; events.len()];
         relations[at] = Relation::Same;
         // Causes always come first, so one pass in each direction finds them all.
-        for index in (0..=at).rev().filter(|index| *index < events.len()) {
+        for index in (0..=at).rev() {
             if relations[index] != Relation::None {
                 for cause in &causes[index] {
                     relations[*cause] = Relation::Cause;
@@ -68,8 +61,8 @@ impl Relations {
     pub fn of_past(branch: &DiagramBranch, past: &CausalPastView) -> Self {
         let (places, mut relations) = (places(branch), vec![Relation::None; branch.events.len()]);
         for event in past.marks.iter().map(|mark| mark.event).chain(past.rows.iter().map(|row| row.event)) {
-            if let Some(index) = places.get(&event) {
-                relations[*index] = if event == past.event { Relation::Same } else { Relation::Cause };
+            if let Some(index) = index_of(&places, event) {
+                relations[index] = if event == past.event { Relation::Same } else { Relation::Cause };
             }
         }
         Self { relations, places }
@@ -82,7 +75,7 @@ impl Relations {
 
     /// Whether a message connects two related events.
     pub fn connects(&self, message: &DiagramMessage) -> bool {
-        let relation = |event: u32| self.places.get(&event).map(|index| self.relations[*index]);
+        let relation = |event: u32| index_of(&self.places, event).map(|index| self.relations[index]);
         let (sent, ended) = (relation(message.sent), message.ended.and_then(relation));
         matches!(
             (sent, ended),
@@ -97,14 +90,18 @@ impl Relations {
     }
 }
 
-fn places(branch: &DiagramBranch) -> BTreeMap<u32, usize> {
-    branch.events.iter().enumerate().filter_map(|(index, event)| Some((event.event?, index))).compact_collect()
+fn places(branch: &DiagramBranch) -> Vec<(u32, usize)> {
+    branch.events.iter().enumerate().filter_map(|(index, event)| Some((event.event?, index))).collect()
+}
+
+fn index_of(places: &[(u32, usize)], event: u32) -> Option<usize> {
+    Some(places[places.binary_search_by_key(&event, |(number, _)| *number).ok()?].1)
 }
 
 #[cfg(test)]
 mod tests {
     use quorum_kernel::{
-        Text,
+        NodeId, Text,
         inspect::{Glyph, Look, Tone},
     };
     use quorum_scene::{DiagramEvent, DiagramFate, EventIcon};

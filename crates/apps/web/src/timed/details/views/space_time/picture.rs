@@ -1,9 +1,6 @@
 //! Draws the diagram: lanes, messages, events and their labels.
 
-use std::collections::BTreeSet;
-
-use litemap::LiteMap;
-use quorum_kernel::{CompactCollect, NodeId, inspect::Tone};
+use quorum_kernel::{CompactSort, NodeId, inspect::Tone};
 use quorum_scene::{
     DiagramBar, DiagramBranch, DiagramEvent, DiagramFate, DiagramMessage, DiagramPlace, EventIcon, Scene, i18n::say,
 };
@@ -89,7 +86,8 @@ impl Picture<'_> {
 
     fn draw_bar(&self, side: Side, bar: &DiagramBar) -> Html {
         let from = self.paper.x(bar.from).max(0.0);
-        let to = bar.to.map_or_else(|| self.cursor_x(), |to| self.paper.x(to)).max(from);
+        let to =
+            bar.to.map_or_else(|| self.cursor().x(self.scene.clock.now_us as f64), |to| self.paper.x(to)).max(from);
         let d = format!("M{from:.1} {:.1}H{to:.1}", self.paper.y(side, bar.node));
         html! { <path class={format!("period {}", tone_class(bar.tone))} {d} /> }
     }
@@ -106,23 +104,20 @@ impl Picture<'_> {
     /// Highlights the parts of lanes that connect related events.
     fn draw_related(&self, side: Side, branch: &DiagramBranch) -> Html {
         let Some((_, relations)) = self.pointed.filter(|(at, _)| *at == side) else { return Html::default() };
-        let mut spans: LiteMap<(NodeId, bool), (u32, u32)> = LiteMap::new_vec();
-        for (index, event) in branch.events.iter().enumerate() {
-            let DiagramPlace::Node(node) = event.place else { continue };
-            let groups: &[bool] = match relations.of(index) {
-                Relation::None => &[],
-                Relation::Cause => &[false],
-                Relation::Same => &[false, true],
-                Relation::Effect => &[true],
-            };
-            for group in groups {
-                spans.entry((node, *group)).or_insert((event.x, event.x)).1 = event.x;
-            }
-        }
-        let lines = spans.into_iter().map(|((node, _), (from, to))| {
-            format!("M{:.1} {:.1}H{:.1}", self.paper.x(from), self.paper.y(side, node), self.paper.x(to))
-        });
-        html! { <path class="lane-related" d={lines.collect::<String>()} /> }
+        let line = |node: NodeId, relation: Relation| {
+            let in_lane = branch.events.iter().enumerate().filter(|(_, event)| event.place == DiagramPlace::Node(node));
+            let related = in_lane.filter(|(index, _)| [relation, Relation::Same].contains(&relations.of(*index)));
+            let mut places = related.map(|(_, event)| self.paper.x(event.x));
+            let from = places.next()?;
+            Some(format!("M{from:.1} {:.1}H{:.1}", self.paper.y(side, node), places.next_back().unwrap_or(from)))
+        };
+        let lines = self
+            .paper
+            .diagram
+            .nodes
+            .iter()
+            .flat_map(|node| [line(*node, Relation::Cause), line(*node, Relation::Effect)]);
+        html! { <path class="lane-related" d={lines.flatten().collect::<String>()} /> }
     }
 
     fn draw_messages(&self, side: Side, branch: &DiagramBranch) -> Html {
@@ -157,11 +152,8 @@ impl Picture<'_> {
 
     /// The events that are drawn, each with its index.
     fn events<'b>(&self, branch: &'b DiagramBranch) -> impl Iterator<Item = (usize, &'b DiagramEvent)> {
-        branch
-            .events
-            .iter()
-            .enumerate()
-            .filter(|(_, event)| self.paper.draws(self.paper.x(event.x), self.paper.x(event.x)))
+        let paper = &self.paper;
+        branch.events.iter().enumerate().filter(|(_, event)| paper.draws(paper.x(event.x), paper.x(event.x)))
     }
 
     /// The periods that are drawn.
@@ -286,10 +278,6 @@ impl Picture<'_> {
         let cursor = self.paper.diagram.cursor;
         let spot = |(us, x): (u64, u32)| (us as f64, self.paper.x(x));
         Cursor { last: spot(cursor.last), next: cursor.next.map(spot) }
-    }
-
-    fn cursor_x(&self) -> f64 {
-        self.cursor().x(self.scene.clock.now_us as f64)
     }
 
     /// A line where the two branches first differ.
@@ -417,17 +405,20 @@ fn event_label(event: &DiagramEvent, at: Point) -> Option<LabelRequest> {
 /// The two sides of a partition, such as `n1 n2 | n3 n4 n5`. `None` if the links don't separate two groups.
 fn sides(links: &[(NodeId, NodeId)]) -> Option<String> {
     let (a, b) = links.first()?;
-    let across = |node: &NodeId| -> BTreeSet<NodeId> {
+    let across = |node: &NodeId| -> Vec<NodeId> {
         let other = |(one, other): &(NodeId, NodeId)| match node {
             node if node == one => Some(*other),
             node if node == other => Some(*one),
             _ => None,
         };
-        links.iter().filter_map(other).compact_collect()
+        let mut nodes = Vec::from_iter(links.iter().filter_map(other));
+        nodes.compact_sort();
+        nodes.dedup();
+        nodes
     };
     let (left, right) = (across(b), across(a));
     let separates = left.iter().all(|node| across(node) == right) && left.len() * right.len() == links.len();
-    let names = |side: BTreeSet<NodeId>| side.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
+    let names = |side: Vec<NodeId>| side.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     separates.then(|| format!("{} | {}", names(left), names(right)))
 }
 
