@@ -3,16 +3,19 @@
 use std::rc::Rc;
 
 use gloo::{events::EventListener, utils::window};
-use quorum_scene::{Command, PropertyMode, Scene};
+use quorum_scene::Command;
 use wasm_bindgen::JsCast;
 use web_sys::MessageEvent;
 use yew::{Html, Properties, component, hook, html, use_effect_with, use_memo};
 
-use super::screen::{ScreenRoot, Stage, sentences, use_cards, use_subjects};
-use crate::timed::{
-    board::FloorProps,
-    run::{Session, playback::Clip, use_session},
-    widgets::StoryCaption,
+use super::screen::{Stage, screen_root, sentences, use_cards, use_subjects};
+use crate::{
+    platform::query::use_query,
+    timed::{
+        board::FloorProps,
+        run::{RunProps, Session, controls::broken_property, playback::Clip, use_session},
+        widgets::StoryCaption,
+    },
 };
 
 #[derive(Properties, PartialEq)]
@@ -29,30 +32,23 @@ pub fn FigurePage(FigurePageProps { run }: &FigurePageProps) -> Html {
     use_cards(&session);
     let (scene, is_playing) = (session.scene().filter(|scene| scene.cards.is_some()), session.state.playing);
     use_chapter(&session, scene.is_some());
-    html! {
-        <ScreenRoot session={session.clone()}>
-            if let Some(scene) = scene {
-                <main class="frame">
-                    <FigureStage session={session.clone()} scene={scene.clone()} />
-                    if let Some(broken) = scene.properties.iter().find(|it| it.mode == PropertyMode::Always && !it.holds) {
-                        <p class="harm">{ sentences(std::slice::from_ref(&broken.detail)) }</p>
-                    } else {
-                        <StoryCaption scene={scene.clone()} playing={is_playing} />
-                    }
-                </main>
-            }
-        </ScreenRoot>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct FigureStageProps {
-    session: Session,
-    scene: Rc<Scene>,
+    let content = html! {
+        if let Some(scene) = scene {
+            <main class="frame">
+                <FigureStage session={session.clone()} scene={scene.clone()} />
+                if let Some(broken) = broken_property(&scene) {
+                    <p class="harm">{ sentences(std::slice::from_ref(&broken.detail)) }</p>
+                } else {
+                    <StoryCaption scene={scene.clone()} playing={is_playing} />
+                }
+            </main>
+        }
+    };
+    screen_root(&session, use_query().layout, None, false, content)
 }
 
 #[component]
-fn FigureStage(FigureStageProps { session, scene }: &FigureStageProps) -> Html {
+fn FigureStage(RunProps { session, scene }: &RunProps) -> Html {
     crate::platform::use_translation();
     let floor = FloorProps { is_playing: session.state.playing, ..FloorProps::still(scene.clone()) };
     let subjects = use_subjects(scene, "");

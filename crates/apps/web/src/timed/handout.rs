@@ -17,7 +17,7 @@ use crate::{
     timed::{
         board::FloorProps,
         lesson::{breaking, controls, turn},
-        run::{engine::EngineClient, playback::Frames},
+        run::{controls::task_of, engine::EngineClient, playback::Frames},
     },
 };
 
@@ -80,7 +80,7 @@ fn draw_step(number: u32, step: &Step, section: &Section, played: &PlayedStep, w
             } else if has_run || step.frame.start.is_some() {
                 { figure(&played.before, t!("print-before", number = number)) }
             }
-            if let Some(TaskView::Turn { turn, .. }) = played.before.lesson.as_ref().map(|lesson| &lesson.task) {
+            if let Some(TaskView::Turn { turn, .. }) = task_of(&played.before) {
                 { draw_turn(turn, section.question.as_ref(), with_answers, &renderer) }
             } else if let Some(asked) = &section.question {
                 { question(asked, step, &played.after, with_answers, &renderer) }
@@ -108,7 +108,7 @@ fn figure(scene: &Rc<Scene>, caption: String) -> Html {
 }
 
 fn question(question: &Question, step: &Step, after: &Scene, with_answers: bool, renderer: &ProseRenderer) -> Html {
-    let right = match (&step.ask, after.lesson.as_ref().map(|lesson| &lesson.task)) {
+    let right = match (&step.ask, task_of(after)) {
         (StepTask::Quiz { right, .. }, _) => Some(right),
         (StepTask::Fix { fixes, .. }, _) => fixes.iter().find(|fix| fix.holds).map(|fix| &fix.id),
         (_, Some(TaskView::Predict { verdict: Some(verdict), .. })) => Some(&verdict.correct_answer),
@@ -120,29 +120,21 @@ fn question(question: &Question, step: &Step, after: &Scene, with_answers: bool,
         answers.compact_sort_by_key(|id| digest(&(id, step.id())));
     }
     let answers = answers.into_iter().filter_map(|id| question.choice(&id)).map(|choice| {
-        let is_right = with_answers && right == Some(&choice.id);
-        html! {
-            <li data-right={is_right.then(|| choice.id.clone())}>
-                if is_right { <b>{ t!("print-right") }{ " " }</b> }
-                { renderer.line(&choice.text) }
-                if with_answers { <blockquote>{ renderer.blocks(&choice.why) }</blockquote> }
-            </li>
-        }
+        let why = with_answers.then(|| html! { <blockquote>{ renderer.blocks(&choice.why) }</blockquote> });
+        draw_answer(&choice.id, with_answers && right == Some(&choice.id), renderer.line(&choice.text), why)
     });
     html! { <div class="prose paper-question"><b>{ renderer.line(&question.ask) }</b><ol>{ for answers }</ol></div> }
 }
 
 fn draw_turn(asked: &Turn, question: Option<&Question>, with_answers: bool, renderer: &ProseRenderer) -> Html {
     let answers = asked.answers.iter().map(|answer| {
-        let is_right = with_answers && answer.is_right;
-        html! {
-            <li data-right={is_right.then(|| answer.id.clone())}>
-                if is_right { <b>{ t!("print-right") }{ " " }</b> }
-                { turn::words(answer, question, renderer) }
-            </li>
-        }
+        draw_answer(&answer.id, with_answers && answer.is_right, turn::words(answer, question, renderer), None)
     });
     html! { <div class="prose paper-question turn">{ turn::situation(asked, question, renderer) }<ol>{ answers.collect::<Html>() }</ol></div> }
+}
+
+fn draw_answer(id: &str, is_right: bool, words: Html, why: Option<Html>) -> Html {
+    html! { <li data-right={is_right.then(|| id.to_owned())}>if is_right { <b>{ t!("print-right") }{ " " }</b> }{ words }{ why }</li> }
 }
 
 fn draw_move(step: &Move) -> Html {

@@ -22,11 +22,7 @@ use crate::{
         lesson::{ChallengeDialog, Workshop, use_work_tracking},
         progress::{use_resumed, use_saved_progress, use_saving},
         review::use_review,
-        run::{
-            Session,
-            state::{AppAction, Dialog},
-            use_session,
-        },
+        run::{Session, state::Dialog, use_session},
         screen::LessonScreen,
     },
     widgets::Styled,
@@ -74,17 +70,10 @@ pub fn TimedLesson(props: &TimedLessonProps) -> Html {
             step.iter().for_each(|step| work.add(step, StepWork { hint: true, ..StepWork::default() }))
         })
     };
-    let open = |dialog: Option<Dialog>| {
-        let session = session.clone();
-        Callback::from(move |()| {
-            session.play(false);
-            session.state.dispatch(AppAction::Open(dialog));
-        })
-    };
     let is_draft = files.is_draft() && query.layout == Layout::Normal;
     // That reads the storage, which is too slow for every scene.
     let editions = use_memo((files.stored_name(), language.code.clone()), |_| edition_banner(files, &query));
-    let banner = if is_draft { draft_banner(&open(Some(Dialog::Check))) } else { (*editions).clone() };
+    let banner = if is_draft { draft_banner(&session.opening(Some(Dialog::Check))) } else { (*editions).clone() };
     // Firefox asks the reader before it keeps the storage, so a casual visit doesn't request that.
     let is_assigned = Terms::of(&files.lesson, &query).is_assigned;
     let has_hand_in = is_assigned || seed.is_some();
@@ -146,9 +135,9 @@ pub fn TimedLesson(props: &TimedLessonProps) -> Html {
             <LessonScreen session={session.clone()} files={files.clone()} prose={text.0.clone()} terms={text.1.clone()} {lang} {banner} {notices} {workshop}
                 saved={saved.clone()} seed={*seed} is_shared={props.run.is_some()} {is_assigned} {has_hand_in} {on_hint} on_forget={set_confirming(true)} turn={*turn} />
             if let Some(lesson) = lesson.filter(|_| session.state.dialog == Some(Dialog::HandIn)) {
-                { hand_in_dialog(files.clone(), work.clone(), lesson.steps, open(None)) }
+                { hand_in_dialog(files.clone(), work.clone(), lesson.steps, session.opening(None)) }
             }
-            if let Some((step, moves)) = challenged { <ChallengeDialog files={files.clone()} {step} {moves} on_close={open(None)} /> }
+            if let Some((step, moves)) = challenged { <ChallengeDialog files={files.clone()} {step} {moves} on_close={session.opening(None)} /> }
             if *confirming { { confirm_start_over(&files.prose.title, &set_confirming(false), &start_over) } }
         </>
     }

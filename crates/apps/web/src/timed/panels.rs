@@ -25,27 +25,24 @@ pub fn dialog(
     lesson: Option<LessonFiles>,
     variant: Option<Variant>,
     is_lecture: bool,
-    on_dialog: Callback<Dialog>,
 ) -> Option<Html> {
     let open = session.state.dialog?;
-    let (session, dispatch) = (session.clone(), session.state.dispatcher());
-    let on_close = Callback::from(move |()| dispatch.dispatch(AppAction::Open(None)));
+    let on_close = session.dispatching(AppAction::Open(None));
     Some(match open {
-        Dialog::Keys => Detail::Keys { is_lecture, on_close }.draw(),
-        Dialog::Help => Detail::Help { on_close }.draw(),
-        Dialog::Search | Dialog::Ask => {
-            Detail::Search { scene: session.scene()?, session, variant, has_goal: open == Dialog::Ask, on_close }.draw()
-        }
-        Dialog::Share => Detail::Sharing { session, lesson, on_close }.draw(),
+        Dialog::Keys => Detail::Keys { is_lecture }.draw(session),
+        Dialog::Help => Detail::Help.draw(session),
+        Dialog::Search | Dialog::Ask if session.state.scene.is_none() => return None,
+        Dialog::Search | Dialog::Ask => Detail::Search { variant, has_goal: open == Dialog::Ask }.draw(session),
+        Dialog::Share => Detail::Sharing(lesson).draw(session),
         Dialog::Teach => {
-            let on_tool = on_dialog.reform(|tool| match tool {
-                Tool::Check => Dialog::Check,
-                Tool::Capture => Dialog::Capture,
+            let on_tool = session.callback(|session, tool| match tool {
+                Tool::Check => session.opening(Some(Dialog::Check)).emit(()),
+                Tool::Capture => session.opening(Some(Dialog::Capture)).emit(()),
             });
             teach_dialog(lesson, session.step_id(), on_tool, on_close)
         }
         Dialog::Check => check_dialog(lesson?.bundle, on_close),
-        Dialog::Capture => capture_dialog(session.scene()?.scenario.clone(), session, on_close),
+        Dialog::Capture => capture_dialog(session.scene()?.scenario.clone(), session.clone(), on_close),
         Dialog::Runs => runs_dialog(on_close),
         // The lesson's page draws these.
         Dialog::HandIn | Dialog::Challenge => return None,

@@ -3,10 +3,11 @@
 use std::rc::Rc;
 
 use quorum_scene::{Recording, recorded_code};
-use yew::{Html, hook, html, use_memo, use_state_eq};
+use yew::{Callback, Html, hook, html, use_memo, use_state_eq};
 
 use crate::{
     t,
+    timed::widgets::action_button,
     widgets::{Crumb, Header, draw_code},
 };
 
@@ -16,13 +17,14 @@ pub fn use_review(run: Option<Rc<str>>) -> (Option<Rc<str>>, Option<Html>) {
     let code = (*use_memo(run, |run| recorded_code(run.as_deref()?).map(Rc::<str>::from))).clone();
     let is_accepted = use_state_eq(|| false);
     let page = code.as_ref().filter(|_| !*is_accepted).map(|code| {
+        let accept = Callback::from(move |()| is_accepted.set(true));
         html! {
             <div class="notice">
                 <Header crumb={None::<Crumb>} />
                 <main>
                     <h1>{ t!("review-title") }</h1>
                     <p>{ t!("review-about") }</p>
-                    <p><button class="btn primary" data-action="run-code" onclick={move |_| is_accepted.set(true)}>{ t!("review-run") }</button></p>
+                    <p>{ action_button("btn primary", "run-code", None, t!("review-run"), accept) }</p>
                     { draw_code(code) }
                 </main>
             </div>

@@ -20,7 +20,10 @@ use crate::{
     board::shelf::{Shelf, Thing},
     files::own_picture,
     t,
-    timed::run::{controls::is_hidden, field_text},
+    timed::run::{
+        controls::{is_hidden, node_of, task_of},
+        field_text,
+    },
 };
 
 /// How much of a learner's field is shown.
@@ -103,8 +106,7 @@ pub fn first_phrase(caption: &str) -> String {
 fn facts(scene: &Scene, cards: &CardsView, node: &NodeView) -> Vec<Shelf> {
     let Some(state) = cards.states.iter().find(|state| state.node == node.id) else { return Vec::new() };
     // Where a buggy variant keeps something can be the answer.
-    let is_quiz = scene.lesson.as_ref().is_some_and(|lesson| matches!(lesson.task, TaskView::Quiz { .. }));
-    let asks_for_bug = is_quiz && scene.mutant.is_some();
+    let asks_for_bug = matches!(task_of(scene), Some(TaskView::Quiz { .. })) && scene.mutant.is_some();
     let shelf = |form: ShelfForm, place: &str| {
         let fact = |(words, values): (String, Values)| Thing {
             id: values.iter().map(|(_, value)| value.as_str()).collect::<Vec<_>>().join(" "),
@@ -205,7 +207,7 @@ fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: No
         }
         Picture::Clocks(clocks) => {
             let row = clocks.rows.iter().find(|row| row.node == node)?;
-            let is_frozen = scene.nodes.iter().any(|own| own.id == node && own.status == NodeStatus::Paused);
+            let is_frozen = node_of(scene, node).is_some_and(|own| own.status == NodeStatus::Paused);
             let now_ms = scene.clock.now_us / 1_000;
             // A frozen node doesn't notice that its time is up, so its span ends now.
             let is_current = |to: u32| u64::from(to) + u64::from(is_frozen) > now_ms;

@@ -7,7 +7,10 @@ use yew::{Html, classes, html};
 use super::{props::Repair, rows::Rows};
 use crate::{
     t,
-    timed::run::{is_cut, link_label},
+    timed::run::{
+        controls::{is_isolated, picture},
+        is_cut, link_label,
+    },
     widgets::{draw_icon, on_single_click},
 };
 
@@ -111,15 +114,10 @@ fn mark(links: &[&LinkView], about: String, repairs: &[Repair]) -> Html {
     }
 }
 
-pub fn is_isolated(scene: &Scene, id: NodeId) -> bool {
-    scene.nodes.iter().any(|node| node.id == id && node.isolated)
-}
-
 /// Whether a cut only decides which speaker a node listens to. That's how a lesson lets a two-faced server lie, and it
 /// isn't a fault of the network.
 pub fn is_lie(scene: &Scene, from: NodeId, to: NodeId) -> bool {
-    let picture = scene.cards.as_ref().and_then(|cards| cards.picture.as_ref());
-    let Some(Picture::Votes { speakers, listeners }) = picture.map(|view| &view.picture) else { return false };
+    let Some(Picture::Votes { speakers, listeners }) = picture(scene) else { return false };
     let is_cut = |from, to| is_cut(&scene.links, from, to);
     let is_listener = |node| listeners.iter().any(|listener| listener.node == node);
     let hears_another = speakers.iter().any(|other| !is_cut(other.node, to));

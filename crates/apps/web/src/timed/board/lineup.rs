@@ -12,6 +12,7 @@ use crate::{
         seat::{Fault, Seat},
     },
     t,
+    timed::run::controls::node_of,
 };
 
 /// A node's class, and the words below its name.
@@ -19,7 +20,7 @@ pub type Note = (Classes, String);
 
 /// Draws these nodes with their moves.
 pub fn lineup(floor: &FloorProps, nodes: &[NodeId], note: &dyn Fn(NodeId) -> Note) -> Html {
-    let shown = nodes.iter().filter_map(|id| floor.scene.nodes.iter().find(|node| node.id == *id));
+    let shown = nodes.iter().filter_map(|id| node_of(&floor.scene, *id));
     let (mood, expression) =
         if is_broken(&floor.scene) { (Mood::Hurt, Expression::Shocked) } else { (Mood::Calm, Expression::Calm) };
     let seats = shown.map(|node| {

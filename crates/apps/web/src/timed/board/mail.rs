@@ -5,7 +5,7 @@ use quorum_scene::{Fate, FlightView, NodeStatus, Scene, i18n::name, stage_words}
 use yew::{Callback, Html, classes, html};
 
 use super::{
-    cuts::{is_isolated, is_lie},
+    cuts::is_lie,
     drain::{Drain, Period},
     props::{FloorProps, PlacedMove},
     rows::Rows,
@@ -16,7 +16,7 @@ use crate::{
     files::own_picture,
     t,
     timed::run::{
-        controls::{MESSAGE_VERBS, can_move_letters, is_routine},
+        controls::{MESSAGE_VERBS, can_move_letters, is_isolated, is_routine, node_of},
         is_cut,
         selection::Selection,
     },
@@ -215,7 +215,7 @@ pub fn letter_in_hand(props: &FloorProps) -> Html {
 /// What the learner has done comes first, and then what can still have an effect.
 fn rank(scene: &Scene, FlightView { from, to, fate, .. }: &FlightView) -> u8 {
     let is_doomed =
-        is_cut(&scene.links, *from, *to) || scene.nodes.iter().any(|it| it.id == *to && it.status == NodeStatus::Down);
+        is_cut(&scene.links, *from, *to) || node_of(scene, *to).is_some_and(|it| it.status == NodeStatus::Down);
     match fate {
         Fate::Lost { at_us, why } if *at_us >= scene.clock.event_us && why.id == "lost-dropped" => 0,
         Fate::Delivered => 1,

@@ -27,7 +27,7 @@ pub use self::{
     content::first_phrase,
     lineup::lineup,
     mail::letter_in_hand,
-    pictures::{PictureStage, has_own_drawing},
+    pictures::{has_own_drawing, picture_stage},
     props::{FloorProps, PlacedMove, Repair},
     stakes::{is_broken, shared_stakes},
 };

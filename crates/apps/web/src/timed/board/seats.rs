@@ -25,7 +25,10 @@ use crate::{
     files::stake_name,
     platform::Point,
     t,
-    timed::run::field_text,
+    timed::run::{
+        controls::{node_of, task_of},
+        field_text,
+    },
     widgets::draw_icon,
 };
 
@@ -54,7 +57,7 @@ impl Seats<'_> {
         let lines = ((self.size.y / HEIGHT_PER_LINE) as usize).max(1);
         let room = lines * ((width / BUTTON_WIDTH) as usize).max(1);
         let has_menus = row.iter().any(|node| PlacedMove::on(&self.props.moves, Some(*node)).len() > room);
-        let nodes = row.iter().filter_map(|id| self.props.scene.nodes.iter().find(|node| node.id == *id));
+        let nodes = row.iter().filter_map(|id| node_of(&self.props.scene, *id));
         nodes.map(|node| self.seat(node, width >= WIDE_SEAT, has_menus).draw()).collect()
     }
 
@@ -69,8 +72,7 @@ impl Seats<'_> {
             Some((fault, words)) => (Some(fault), words),
             None => (None, if is_wide { role } else { first_phrase(&role) }),
         };
-        let is_learner =
-            scene.lesson.as_ref().is_some_and(|it| matches!(&it.task, TaskView::Turn { turn, .. } if turn.node == id));
+        let is_learner = matches!(task_of(scene), Some(TaskView::Turn { turn, .. }) if turn.node == id);
         let is_namesake = stakes.iter().any(|stake| stake_name(&stake.id) == name(&id));
         let class = classes!(
             self.is_in_the_news(id).then_some("in-the-news"),

@@ -1,7 +1,7 @@
 //! Draws what the people in a lesson care about, such as a wallet or a chat.
 
 use quorum_scene::{
-    PropertyMode, Scene, StakeContent, StakeView,
+    Scene, StakeContent, StakeView,
     i18n::{name, own_name},
 };
 use yew::{Html, classes, html};
@@ -9,6 +9,7 @@ use yew::{Html, classes, html};
 use crate::{
     files::{own_picture, stake_name},
     t,
+    timed::run::controls::broken_property,
     widgets::draw_picture,
 };
 
@@ -16,7 +17,7 @@ use crate::{
 pub fn is_broken(scene: &Scene) -> bool {
     match scene.lesson.as_ref().map(|lesson| &lesson.stakes) {
         Some(stakes) if !stakes.is_empty() => stakes.iter().any(|stake| stake.is_broken),
-        _ => scene.properties.iter().any(|property| property.mode == PropertyMode::Always && !property.holds),
+        _ => broken_property(scene).is_some(),
     }
 }
 
@@ -28,14 +29,15 @@ pub fn shared_stakes(stakes: Vec<&StakeView>) -> Html {
 pub fn draw_stake(stake: &StakeView) -> Html {
     let StakeView { id, picture, content, is_broken, .. } = stake;
     let named = |value: &str| own_name(&format!("{id}.{value}")).unwrap_or_else(|| name(value));
-    let empty = || own_name(&format!("{id}.empty")).unwrap_or_else(|| "–".to_owned());
+    let empty = || {
+        let words = own_name(&format!("{id}.empty")).unwrap_or_else(|| "–".to_owned());
+        vec![html! { <span key="" class="empty">{ words }</span> }]
+    };
     // Each item has a key, so that a new one gets a new element, which is animated.
     let (style, items): (_, Vec<Html>) = match content {
-        StakeContent::Value(None) => ("value", vec![html! { <span key="" class="empty">{ empty() }</span> }]),
+        StakeContent::Value(None) => ("value", empty()),
         StakeContent::Value(Some(value)) => ("value", vec![html! { <b key={value.clone()}>{ named(value) }</b> }]),
-        StakeContent::List(list) if list.is_empty() => {
-            ("list", vec![html! { <span key="" class="empty">{ empty() }</span> }])
-        }
+        StakeContent::List(list) if list.is_empty() => ("list", empty()),
         StakeContent::List(list) => {
             let item =
                 |(index, value): (usize, &String)| html! { <b key={format!("{index} {value}")}>{ named(value) }</b> };

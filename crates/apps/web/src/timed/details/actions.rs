@@ -3,47 +3,35 @@
 
 use quorum_kernel::{CompactSort, NodeId};
 use quorum_scene::{ActionView, Availability, i18n::say};
-use web_sys::{HtmlInputElement, KeyboardEvent};
-use yew::{AttrValue, Callback, Html, InputEvent, Properties, TargetCast, component, html, use_node_ref, use_state_eq};
+use web_sys::KeyboardEvent;
+use yew::{Callback, Html, component, html, use_node_ref, use_state_eq};
 
+use super::events::{filter_field, tab_index};
 use crate::{
     platform::move_focus,
     t,
-    widgets::{draw_event, draw_icon},
+    timed::run::{RunProps, Session},
+    widgets::draw_event,
 };
 
 /// A list longer than this can be filtered.
 const FILTER_FROM: usize = 12;
 
-#[derive(Properties, PartialEq)]
-pub struct ActionsProps {
-    /// The possible actions.
-    pub actions: Vec<ActionView>,
-    /// How many more actions there are.
-    pub hidden: u32,
-    /// How many manual actions so far were impossible for a correct clock, such as firing a timer too early.
-    pub clock_faults: u32,
-    /// Performs the action with this label.
-    pub on_action: Callback<String>,
-}
-
 #[component]
-pub fn Actions(props: &ActionsProps) -> Html {
+pub fn Actions(RunProps { session, scene }: &RunProps) -> Html {
     crate::platform::use_translation();
     let filter = use_state_eq(String::new);
     let entry = use_state_eq(|| (String::new(), 0));
     let list = use_node_ref();
-    let on_filter = {
-        let filter = filter.clone();
-        move |event: InputEvent| filter.set(event.target_unchecked_into::<HtmlInputElement>().value())
-    };
+    let (actions, on_action) = (scene.actions.as_deref().unwrap_or_default(), session.callback(Session::act));
+    let (hidden, clock_faults) = (scene.actions_hidden, scene.clock.clock_faults);
     let needle = filter.trim().to_lowercase();
     let unfolded = use_state_eq(|| false);
     let is_shown = |action: &&ActionView| {
         if needle.is_empty() { *unfolded || !action.rare } else { words(action).to_lowercase().contains(&needle) }
     };
-    let shown: Vec<&ActionView> = props.actions.iter().filter(is_shown).collect();
-    let rare = props.actions.iter().filter(|action| action.rare).count();
+    let shown: Vec<&ActionView> = actions.iter().filter(is_shown).collect();
+    let rare = actions.iter().filter(|action| action.rare).count();
     let toggle = {
         let unfolded = unfolded.clone();
         move |_| unfolded.set(!*unfolded)
@@ -59,7 +47,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
             let (entry, label) = (entry.clone(), action.label.clone());
             Callback::from(move |()| entry.set((label.clone(), place)))
         };
-        row(action, place == entry_place, enter, props.on_action.clone())
+        row(action, place == entry_place, enter, on_action.clone())
     };
     let on_arrow_key = {
         let list = list.clone();
@@ -71,16 +59,10 @@ pub fn Actions(props: &ActionsProps) -> Html {
             <h2>
                 <span id="actions-title">{ t!("actions-title") }</span>
                 <span class="note">{ t!("actions-count", n = possible) }</span>
-                if props.clock_faults > 0 {
-                    <span class="note lost-ink" data-clock-faults={props.clock_faults.to_string()}>{ t!("clock-faults", n = props.clock_faults) }</span>
+                if clock_faults > 0 {
+                    <span class="note lost-ink" data-clock-faults={clock_faults.to_string()}>{ t!("clock-faults", n = clock_faults) }</span>
                 }
-                if props.actions.len() > FILTER_FROM {
-                    <label class="filter">
-                        { draw_icon("search") }
-                        <input type="search" data-filter="" placeholder={t!("filter")} aria-label={t!("filter-actions")}
-                            value={AttrValue::from((*filter).clone())} oninput={on_filter} />
-                    </label>
-                }
+                if actions.len() > FILTER_FROM { { filter_field(&filter, t!("filter-actions")) } }
             </h2>
             <div class="action-groups" ref={list} onkeydown={on_arrow_key}>
                 { for groups.iter().map(|(group, members)| html! {
@@ -94,9 +76,9 @@ pub fn Actions(props: &ActionsProps) -> Html {
                         { if *unfolded { t!("actions-fold") } else { t!("actions-unfold", n = rare) } }
                     </button>
                 }
-                if props.hidden > 0 && (*unfolded || !needle.is_empty()) { <p class="cap">{ t!("actions-hidden", n = props.hidden) }</p> }
+                if hidden > 0 && (*unfolded || !needle.is_empty()) { <p class="cap">{ t!("actions-hidden", n = hidden) }</p> }
                 if shown.is_empty() {
-                    <p class="cap">{ if props.actions.is_empty() { t!("actions-none") } else { t!("actions-no-match") } }</p>
+                    <p class="cap">{ if actions.is_empty() { t!("actions-none") } else { t!("actions-no-match") } }</p>
                 }
             </div>
         </section>
@@ -169,7 +151,7 @@ fn row(action: &ActionView, entry: bool, enter: Callback<()>, on_action: Callbac
         }
     };
     html! {
-        <button key={action.label.clone()} {class} tabindex={if entry { "0" } else { "-1" }} data-choice={action.label.clone()}
+        <button key={action.label.clone()} {class} tabindex={tab_index(entry)} data-choice={action.label.clone()}
             aria-disabled={forbidden.then_some("true")} {onclick} onfocus={enter.reform(|_| ())}>
             { draw_event(action.icon, action.look) }
             <span class="label">{ words(action) }</span>

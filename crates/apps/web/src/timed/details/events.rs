@@ -1,13 +1,11 @@
 //! The event list: what has happened, and what can happen next.
 
-use std::rc::Rc;
-
 use quorum_scene::{CausalRole, Command, EventView, NextView, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, FocusEvent, HtmlInputElement, KeyboardEvent, MouseEvent};
 use yew::{
-    AttrValue, Callback, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_effect_with,
-    use_node_ref, use_state_eq,
+    Callback, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_effect_with, use_node_ref,
+    use_state_eq,
 };
 
 use crate::{
@@ -15,6 +13,7 @@ use crate::{
     t,
     timed::{
         run::{
+            RunProps, Session,
             controls::{allowed_actions_text, allows},
             state::Motion,
         },
@@ -27,23 +26,11 @@ use crate::{
 const ROWS_IN_STORY: usize = 30;
 const ROWS_WHEN_FAST: usize = 8;
 
-#[derive(Properties, PartialEq)]
-pub struct EventsProps {
-    pub scene: Rc<Scene>,
-    pub motion: Motion,
-    /// Moves the cursor to right after an event.
-    pub on_seek: Callback<u32>,
-    /// Performs the action with this label now.
-    pub on_action: Callback<String>,
-    /// Asks why an event happened, or what would happen without it.
-    pub on_ask: Callback<Command>,
-}
-
 /// The event list, latest first, with a filter.
 #[component]
-pub fn Events(props: &EventsProps) -> Html {
+pub fn Events(RunProps { session, scene }: &RunProps) -> Html {
     crate::platform::use_translation();
-    let (scene, is_fast) = (&props.scene, props.motion == Motion::Fast);
+    let is_fast = session.state.motion() == Motion::Fast;
     // In manual mode, the list of actions already shows the events that are due. At high speeds, they can't be clicked.
     let due = if scene.actions.is_some() || is_fast { &[] } else { &scene.next[..] };
     let filter = use_state_eq(String::new);
@@ -57,18 +44,14 @@ pub fn Events(props: &EventsProps) -> Html {
         use_effect_with((at, due.len()), move |_| crate::platform::browser::keep_in_view(list.get(), ".at"));
     }
     // Most rows stay the same after an event, and are then not rendered again.
-    let (on_seek, on_ask) = (use_stable(props.on_seek.clone()), use_stable(props.on_ask.clone()));
-    let on_action = use_stable(props.on_action.clone());
+    let on_seek = use_stable(session.callback(|session, event| session.jump(Command::Seek { event })));
+    let on_ask = use_stable(session.callback(Session::ask_about));
     let needle = filter.to_lowercase();
     let passes = |label: &str| needle.is_empty() || label.to_lowercase().contains(&needle);
-    let on_filter = {
-        let filter = filter.clone();
-        move |event: InputEvent| filter.set(event.target_unchecked_into::<HtmlInputElement>().value())
-    };
     let next: Vec<_> = due.iter().filter(|next| passes(&next.label)).collect();
     let events = scene.events.iter().filter(|event| !(is_fast && event.ahead));
     let events: Vec<_> = events.filter(|event| passes(&event.label) || passes(&headline(&event.headline))).collect();
-    let rows = match props.motion {
+    let rows = match session.state.motion() {
         Motion::Paused => events.len(),
         Motion::Story => ROWS_IN_STORY,
         Motion::Fast => ROWS_WHEN_FAST,
@@ -93,11 +76,7 @@ pub fn Events(props: &EventsProps) -> Html {
         <section class="log" aria-labelledby="events-title">
             <h2>
                 <span id="events-title">{ t!("events-title") }</span>
-                <label class="filter">
-                    { draw_icon("search") }
-                    <input type="search" data-filter="" placeholder={t!("filter")} aria-label={t!("filter-events")}
-                        value={AttrValue::from((*filter).clone())} oninput={on_filter} />
-                </label>
+                { filter_field(&filter, t!("filter-events")) }
             </h2>
             <div class={if shows_past { "events asking" } else { "events" }} ref={list} onkeydown={on_arrow_key}
                 onmouseover={note_row(&pointed).reform(|event: MouseEvent| event.target())}
@@ -106,10 +85,7 @@ pub fn Events(props: &EventsProps) -> Html {
                     <p class="cap">{ t!("can-happen-next", shown = due.len(),
                         all = due.len() + scene.next_hidden as usize) }</p>
                 }
-                <>{ for next.iter().rev().map(|next| html! {
-                    <NextRow key={next.label.clone()} next={(*next).clone()} entry={soonest.as_ref() == Some(&next.label)}
-                        barred={scene.allowed_verbs().filter(|allowed| !allows(Some(allowed), &next.label)).map(allowed_actions_text)} on_action={on_action.clone()} />
-                }) }</>
+                <>{ for next.iter().rev().map(|next| next_row(session, scene, next, soonest.as_ref() == Some(&next.label))) }</>
                 <>{ for events.iter().rev().take(rows).zip(0..).map(|(event, row)| {
                     // If all rows change anyway, reusing their elements is cheaper than replacing them.
                     let key = if is_fast { row } else { event.index };
@@ -130,28 +106,34 @@ pub fn seconds(us: u64) -> String {
 }
 
 /// The `tabindex` of a row. Tab stops at one row only, and the arrow keys move between the rows.
-fn tab_index(entry: bool) -> &'static str {
+pub fn tab_index(entry: bool) -> &'static str {
     if entry { "0" } else { "-1" }
 }
 
-#[derive(Properties, PartialEq)]
-struct NextRowProps {
-    next: NextView,
-    entry: bool,
-    /// Why the lesson's step doesn't allow it.
-    barred: Option<String>,
-    on_action: Callback<String>,
+/// The field that filters a list.
+pub fn filter_field(filter: &UseStateHandle<String>, label: String) -> Html {
+    let setter = filter.setter();
+    let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    html! {
+        <label class="filter">
+            { draw_icon("search") }
+            <input type="search" data-filter="" placeholder={t!("filter")} aria-label={label} value={(**filter).clone()} {oninput} />
+        </label>
+    }
 }
 
-#[component]
-fn NextRow(NextRowProps { next, entry, barred, on_action }: &NextRowProps) -> Html {
-    crate::platform::use_translation();
-    let action = {
-        let label = next.label.clone();
-        on_action.reform(move |_| label.clone())
-    };
+/// The mark of an event that the reader has caused.
+pub fn by_hand() -> Html {
+    html! { <span class="hand" title={t!("by-hand")}>{ draw_icon("hand") }<span class="sr">{ t!("by-hand") }</span></span> }
+}
+
+fn next_row(session: &Session, scene: &Scene, next: &NextView, entry: bool) -> Html {
+    // Why the lesson's step doesn't allow it.
+    let barred = scene.allowed_verbs().filter(|allowed| !allows(Some(allowed), &next.label)).map(allowed_actions_text);
+    let label = next.label.clone();
+    let action = session.callback(Session::act).reform(move |_| label.clone());
     html! {
-        <button class="event next" tabindex={tab_index(*entry)} data-next={next.label.clone()}
+        <button key={next.label.clone()} class="event next" tabindex={tab_index(entry)} data-next={next.label.clone()}
             aria-disabled={barred.is_some().then_some("true")} title={barred.clone().unwrap_or_else(|| t!("happen-now"))} onclick={action}>
             <time>{ seconds(next.time_us) }</time>
             { draw_event(next.icon, next.look) }
@@ -196,7 +178,7 @@ fn EventRow(props: &EventRowProps) -> Html {
                 <time>{ seconds(event.time_us) }</time>
                 { draw_event(event.icon, event.look) }
                 <span class="event-text">{ draw_headline(&event.headline) }<span class="label">{ &event.label }</span></span>
-                if event.is_manual { <span class="hand" title={t!("by-hand")}>{ draw_icon("hand") }<span class="sr">{ t!("by-hand") }</span></span> }
+                { event.is_manual.then(by_hand) }
                 if event.causal_role.is_some() { <span class="sr">{ causal_role_text(event.causal_role) }</span> }
             </button>
             if pointed || focused || event.at_cursor { { question_buttons(event, focused, on_ask) } }

@@ -1,34 +1,26 @@
 //! Answers to questions about the run: why something happened, or whether a fault mattered.
 
-use quorum_scene::{CausalPastView, CauseView, Command, CounterfactualView, MomentView, Scene, i18n::say};
-use std::rc::Rc;
+use quorum_scene::{CausalPastView, CauseView, Command, CounterfactualView, MomentView, i18n::say};
 use web_sys::{HtmlElement, KeyboardEvent};
-use yew::{Callback, Html, NodeRef, Properties, classes, component, html, use_effect_with, use_mut_ref, use_node_ref};
+use yew::{Callback, Html, NodeRef, classes, component, html, use_effect_with, use_mut_ref, use_node_ref};
 
-use super::events::seconds;
+use super::events::{by_hand, seconds, tab_index};
 use crate::{
     platform::move_focus,
     t,
-    timed::widgets::draw_headline,
+    timed::{
+        run::{RunProps, Session},
+        widgets::draw_headline,
+    },
     widgets::{draw_event, draw_icon},
 };
-
-#[derive(Properties, PartialEq)]
-pub struct ExplanationsProps {
-    /// The world at the cursor, with the answers.
-    pub scene: Rc<Scene>,
-    /// Moves the cursor.
-    pub on_jump: Callback<Command>,
-    /// Closes the answer.
-    pub on_close: Callback<()>,
-}
 
 /// The current answer, if there is one. A new answer gets the focus, because it can be far from the button that asked
 /// for it.
 #[component]
-pub fn Explanations(props: &ExplanationsProps) -> Html {
+pub fn Explanations(RunProps { session, scene }: &RunProps) -> Html {
     crate::platform::use_translation();
-    let ExplanationsProps { scene, on_jump, on_close } = props;
+    let on_jump = &session.callback(Session::jump);
     let (title, list) = (use_node_ref(), use_node_ref());
     let seen = use_mut_ref(|| 0_u32);
     let question =
@@ -45,24 +37,23 @@ pub fn Explanations(props: &ExplanationsProps) -> Html {
             }
         });
     }
-    let close = html! {
-        <button class="icon-btn" data-asked-close="" aria-label={t!("asked-close")} title={t!("asked-close")}
-            onclick={on_close.reform(|_| ())}>{ draw_icon("close") }</button>
+    let heading = |words: String| {
+        let onclick = session.callback(|session, _| session.ask_about(Command::DismissExplanation));
+        html! {
+            <h2>
+                <span id="asked-title" ref={title.clone()} tabindex="-1" aria-describedby="asked-words">{ words }</span>
+                <button class="icon-btn" data-asked-close="" aria-label={t!("asked-close")} title={t!("asked-close")} {onclick}>{ draw_icon("close") }</button>
+            </h2>
+        }
     };
     match (&scene.why, &scene.without) {
-        (Some(why), _) => why_panel(why, scene.clock.event, (&title, &list), close, on_jump),
-        (None, Some(without)) => without_panel(without, scene.clock.branch, &title, close, on_jump),
+        (Some(why), _) => why_panel(why, scene.clock.event, &list, heading(t!("why-title")), on_jump),
+        (None, Some(without)) => without_panel(without, scene.clock.branch, heading(t!("without-title")), on_jump),
         (None, None) => Html::default(),
     }
 }
 
-fn why_panel(
-    why: &CausalPastView,
-    cursor: u32,
-    (title, list): (&NodeRef, &NodeRef),
-    close: Html,
-    on_jump: &Callback<Command>,
-) -> Html {
+fn why_panel(why: &CausalPastView, cursor: u32, list: &NodeRef, heading: Html, on_jump: &Callback<Command>) -> Html {
     let on_arrow_key = {
         let list = list.clone();
         move |event: KeyboardEvent| move_focus(&event, list.cast(), ".event")
@@ -76,7 +67,7 @@ fn why_panel(
     };
     html! {
         <section class="asked" aria-labelledby="asked-title" data-why={why.event.to_string()}>
-            <h2><span id="asked-title" ref={title.clone()} tabindex="-1" aria-describedby="asked-words">{ t!("why-title") }</span>{ close }</h2>
+            { heading }
             <button class={if cursor == why.event { "event cause at" } else { "event cause" }} data-effect="" onclick={seek(why.event, on_jump)}>
                 <time>{ seconds(why.time_us) }</time>
                 <span class="effect-dot" aria-hidden="true" />
@@ -122,12 +113,12 @@ fn cause(row: &CauseView, entry: bool, cursor: u32, on_jump: &Callback<Command>)
     let class = classes!("event", "cause", row.direct.then_some("direct"), (row.event == cursor).then_some("at"));
     let because: Vec<String> = row.because.iter().map(say).collect();
     html! {
-        <button key={row.event} {class} tabindex={if entry { "0" } else { "-1" }} data-cause={row.event.to_string()}
+        <button key={row.event} {class} tabindex={tab_index(entry)} data-cause={row.event.to_string()}
             aria-current={(row.event == cursor).then_some("step")} onclick={seek(row.event, on_jump)}>
             <time>{ seconds(row.time_us) }</time>
             { draw_event(row.icon, row.look) }
             { draw_headline(&row.headline) }
-            if row.is_manual { <span class="hand" title={t!("by-hand")}>{ draw_icon("hand") }<span class="sr">{ t!("by-hand") }</span></span> }
+            { row.is_manual.then(by_hand) }
             <small>{ because.join(" ") }</small>
         </button>
     }
@@ -137,18 +128,10 @@ fn seek<E>(event: u32, on_jump: &Callback<Command>) -> Callback<E> {
     on_jump.reform(move |_| Command::Seek { event })
 }
 
-fn without_panel(
-    without: &CounterfactualView,
-    branch: u32,
-    title: &NodeRef,
-    close: Html,
-    on_jump: &Callback<Command>,
-) -> Html {
+fn without_panel(without: &CounterfactualView, branch: u32, heading: Html, on_jump: &Callback<Command>) -> Html {
     let is_current = without.branch == branch;
-    let visit = {
-        let id = without.branch;
-        on_jump.reform(move |_| Command::Branch { id })
-    };
+    let id = without.branch;
+    let visit = on_jump.reform(move |_| Command::Branch { id });
     let nodes: Vec<String> = without.nodes.iter().map(ToString::to_string).collect();
     let mut passed_over = without.passed_over.join("; ");
     if without.passed_over_hidden > 0 {
@@ -156,7 +139,7 @@ fn without_panel(
     }
     html! {
         <section class="asked" aria-labelledby="asked-title" data-without={without.event.to_string()} data-same={without.same.to_string()}>
-            <h2><span id="asked-title" ref={title.clone()} tabindex="-1" aria-describedby="asked-words">{ t!("without-title") }</span>{ close }</h2>
+            { heading }
             <p id="asked-words" data-outcome="">{ say(&without.words) }</p>
             { comparison(without) }
             if !nodes.is_empty() { <p class="cap">{ t!("without-nodes", nodes = nodes.join(&t!("list-between"))) }</p> }
@@ -182,10 +165,7 @@ fn comparison(without: &CounterfactualView) -> Html {
             html! { <><time>{ seconds(moment.time_us) }</time>{ " " }<code>{ &moment.label }</code></> }
         }
     };
-    let (with, without_it) = (
-        without.first.as_ref().and_then(|first| first.with.as_ref()),
-        without.first.as_ref().and_then(|first| first.without.as_ref()),
-    );
+    let (with, without_it) = without.first.as_ref().map_or((None, None), |it| (it.with.as_ref(), it.without.as_ref()));
     let row = |name: &'static str, words: String, here: Html, there: Html| {
         html! { <tr data-compare={name}><th scope="row">{ words }</th><td>{ here }</td><td>{ there }</td></tr> }
     };

@@ -1,10 +1,13 @@
 //! The current faults, and how to fix them.
 
-use quorum_kernel::NodeId;
 use quorum_scene::{LinkView, NodeStatus, NodeView, Scene};
 use yew::{Callback, Html, html};
 
-use crate::{t, timed::run::controls::allows, widgets::draw_icon};
+use crate::{
+    t,
+    timed::run::controls::{allows, is_isolated},
+    widgets::draw_icon,
+};
 
 struct Fault {
     icon: &'static str,
@@ -17,9 +20,12 @@ struct Fault {
 pub fn fault_list(scene: &Scene, on_action: &Callback<String>) -> Html {
     let clock_faults = scene.clock.clock_faults;
     let allowed = scene.allowed_verbs();
-    let is_isolated = |id: NodeId| scene.nodes.iter().any(|node| node.id == id && node.isolated);
     // An isolated node counts as one fault, not as one per link.
-    let links = scene.links.iter().filter(|link| !is_isolated(link.a) && !is_isolated(link.b)).filter_map(link_fault);
+    let links = scene
+        .links
+        .iter()
+        .filter(|link| !is_isolated(scene, link.a) && !is_isolated(scene, link.b))
+        .filter_map(link_fault);
     let isolated = scene.nodes.iter().filter(|node| node.isolated).map(isolation);
     let faults: Vec<Fault> = scene.nodes.iter().filter_map(node_fault).chain(isolated).chain(links).collect();
     if faults.is_empty() && clock_faults == 0 {
@@ -63,21 +69,12 @@ pub fn fault_list(scene: &Scene, on_action: &Callback<String>) -> Html {
 
 fn node_fault(node: &NodeView) -> Option<Fault> {
     let id = node.id;
-    match node.status {
-        NodeStatus::Up => None,
-        NodeStatus::Paused => Some(Fault {
-            icon: "pause",
-            words: t!("fault-paused", node = id),
-            fix: t!("act-resume"),
-            label: format!("resume {id}"),
-        }),
-        NodeStatus::Down => Some(Fault {
-            icon: "power",
-            words: t!("fault-down", node = id),
-            fix: t!("act-restart"),
-            label: format!("restart {id}"),
-        }),
-    }
+    let (icon, words, fix, verb) = match node.status {
+        NodeStatus::Up => return None,
+        NodeStatus::Paused => ("pause", t!("fault-paused", node = id), t!("act-resume"), "resume"),
+        NodeStatus::Down => ("power", t!("fault-down", node = id), t!("act-restart"), "restart"),
+    };
+    Some(Fault { icon, words, fix, label: format!("{verb} {id}") })
 }
 
 fn isolation(node: &NodeView) -> Fault {

@@ -8,14 +8,14 @@ use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 use super::tree::state_tree;
 use crate::{
     t,
-    timed::run::controls::{allowed_actions_text, allows},
+    timed::run::controls::{allowed_actions_text, allows, node_of},
     widgets::{draw_icon, role_icon, tone_class},
 };
 
 /// Draws the inspector, with a button for each node.
 pub fn inspector(scene: &Scene, on_inspect: &Callback<NodeId>, on_action: &Callback<String>) -> Html {
     let chosen = scene.inspector.as_ref().map(|inspector| inspector.node);
-    let node = scene.nodes.iter().find(|node| Some(node.id) == chosen);
+    let node = chosen.and_then(|id| node_of(scene, id));
     html! {
         <>
             <section class="who-acts">
@@ -76,24 +76,25 @@ fn action_buttons(
             </button>
         }
     };
+    let on_node = |place, icon, words, verb: &str| act(place, icon, words, format!("{verb} {id}"));
     html! {
         <>
             <div class="acts" role="group" aria-label={t!("acts-on", node = id)}>
                 if node.status == NodeStatus::Down {
-                    { act("power", "power", t!("act-restart"), format!("restart {id}")) }
+                    { on_node("power", "power", t!("act-restart"), "restart") }
                 } else {
-                    { act("power", "power", t!("act-crash"), format!("crash {id}")) }
+                    { on_node("power", "power", t!("act-crash"), "crash") }
                 }
-                { act("wipe", "wipe", t!("act-wipe"), format!("wipe {id}")) }
+                { on_node("wipe", "wipe", t!("act-wipe"), "wipe") }
                 if node.status == NodeStatus::Paused {
-                    { act("pause", "play", t!("act-resume"), format!("resume {id}")) }
+                    { on_node("pause", "play", t!("act-resume"), "resume") }
                 } else if node.status == NodeStatus::Up {
-                    { act("pause", "pause", t!("act-pause"), format!("pause {id}")) }
+                    { on_node("pause", "pause", t!("act-pause"), "pause") }
                 }
                 if node.isolated {
-                    { act("cut", "heal", t!("act-rejoin"), format!("rejoin {id}")) }
+                    { on_node("cut", "heal", t!("act-rejoin"), "rejoin") }
                 } else {
-                    { act("cut", "cut", t!("act-isolate"), format!("isolate {id}")) }
+                    { on_node("cut", "cut", t!("act-isolate"), "isolate") }
                 }
                 { for node.timers.iter().map(|timer| {
                     let words = if node.timers.len() == 1 { t!("act-fire") } else { t!("act-fire-one", timer = timer.name.as_str()) };

@@ -18,14 +18,4 @@ mod tree;
 mod view_panes;
 pub mod views;
 
-pub use actions::Actions;
 pub use detail::Detail;
-pub use events::Events;
-pub use explanations::Explanations;
-pub use faults::fault_list;
-pub use inspector::inspector;
-pub use meters::meter_row;
-pub use properties::property_list;
-pub use rules::Rules;
-pub use timeline::TimelineView;
-pub use transport::Transport;

@@ -1,50 +1,40 @@
 //! The protocol's rule sheet. The rules that the last event has followed light up, and lead to their code.
 
-use quorum_scene::{EffectView, RuleSheet, RuleView, SourceLine, Text, i18n::say};
+use quorum_kernel::joined_ids;
+use quorum_scene::{EffectView, RuleView, SourceLine, Text, i18n::say, stage_words::with_node_names};
 use web_sys::Element;
-use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_node_ref, use_state_eq};
+use yew::{Callback, Html, classes, component, html, use_effect_with, use_node_ref, use_state_eq};
 
 use crate::{
     t,
     timed::{
-        run::{controls::join_variants, field_text},
+        run::{RunProps, Session, controls::join_variants, field_list},
         widgets::Source,
     },
     widgets::{ChapterLink, Modal, draw_icon},
 };
-use quorum_scene::stage_words::with_node_names;
-
-#[derive(Properties, PartialEq)]
-pub struct RulesProps {
-    /// The protocol's ID.
-    pub protocol: String,
-    pub sheet: RuleSheet,
-    /// The IDs of the variants that are running, unless a lesson keeps that secret.
-    pub variants: Option<Vec<String>>,
-    pub playing: bool,
-    /// Stops time, so that the run stays at the event whose code is open.
-    pub on_pause: Callback<()>,
-    /// Gets the variants that should run instead.
-    pub on_variant: Callback<Option<String>>,
-}
 
 #[component]
-pub fn Rules(RulesProps { protocol, sheet, variants, playing, on_pause, on_variant }: &RulesProps) -> Html {
+pub fn Rules(RunProps { session, scene }: &RunProps) -> Html {
     crate::platform::use_translation();
     let (opened, pane) = (use_state_eq(|| None::<SourceLine>), use_node_ref());
-    let first = sheet.rules.iter().position(|rule| rule.fired.is_some());
+    let first = scene.rules.iter().flat_map(|sheet| &sheet.rules).position(|rule| rule.fired.is_some());
     let scrolled = pane.clone();
     // While time runs, the sheet would never stand still.
-    use_effect_with(first.filter(|_| !playing), move |first| {
+    use_effect_with(first.filter(|_| !session.state.playing), move |first| {
         scrolled.cast().filter(|_| first.is_some()).map_or((), show_fired)
     });
-    let on_open = {
-        let (setter, on_pause) = (opened.setter(), on_pause.clone());
-        Callback::from(move |line| {
-            on_pause.emit(());
-            setter.set(Some(line));
-        })
-    };
+    let Some(sheet) = &scene.rules else { return Html::default() };
+    // A lesson keeps the variants that are running secret until its step is done.
+    let is_told = scene.lesson.as_ref().is_none_or(|lesson| lesson.steps[lesson.step as usize].done);
+    let variants = is_told.then(|| Vec::from_iter(joined_ids(scene.mutant.as_deref()).map(str::to_owned)));
+    let (protocol, on_variant) = (&scene.protocol, &session.callback(Session::set_variant));
+    let (setter, pausing) = (opened.setter(), session.clone());
+    let on_open = Callback::from(move |line| {
+        // The run has to stay at the event whose code is open.
+        pausing.play(false);
+        setter.set(Some(line));
+    });
     let setter = opened.setter();
     let ignored = sheet.node.filter(|_| first.is_none());
     html! {
@@ -104,8 +94,8 @@ fn rule(
         on_open.reform(move |_| line.clone())
     };
     let effect = |EffectView { words, fields, source }: &EffectView| {
-        let fields: Vec<_> = fields.iter().map(|field| format!("{} {}", field.name, field_text(field))).collect();
-        let content = html! { <>{ with_node_names(&say(words)) }{ " " }<small>{ fields.join(", ") }</small></> };
+        let content =
+            html! { <>{ with_node_names(&say(words)) }{ " " }<small>{ field_list(fields, " ", ", ") }</small></> };
         html! {
             <li>if let Some(line) = source { <button title={t!("rules-line")} onclick={open(line)}>{ content }</button> } else { { content } }</li>
         }

@@ -2,7 +2,6 @@
 
 use quorum_kernel::Text;
 use quorum_scene::{Command, Scene, i18n};
-use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, NodeRef, Properties, TargetCast, component, html};
 
@@ -10,7 +9,7 @@ use crate::{
     t,
     timed::{
         run::{
-            Painters, Session,
+            Painters, RunProps, Session,
             state::{REAL_TIME, SPEED_START, SPEEDS},
             use_painters, write,
         },
@@ -19,19 +18,12 @@ use crate::{
     widgets::draw_icon,
 };
 
-#[derive(Properties, PartialEq)]
-pub struct TransportProps {
-    pub session: Session,
-    pub scene: Rc<Scene>,
-}
-
 /// The controls above the sandbox's timeline.
 #[component]
-pub fn Transport(props: &TransportProps) -> Html {
+pub fn Transport(RunProps { session, scene }: &RunProps) -> Html {
     crate::platform::use_translation();
-    let (session, scene) = (props.session.clone(), &props.scene);
-    let on_speed = with(&session, Session::set_speed);
-    let (on_speed, on_jump) = (crate::platform::use_stable(on_speed), with(&session, Session::jump));
+    let on_speed = crate::platform::use_stable(session.callback(Session::set_speed));
+    let on_jump = session.callback(Session::jump);
     let clock = &scene.clock;
     let (at_start, at_end) = (clock.event == 0 && clock.now_us == 0, clock.event >= clock.events);
     let button = |action: &'static str, icon: &'static str, words: String, disabled: bool, then: Callback<()>| {
@@ -52,7 +44,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             <div class="keys">
                 { button("start", "first", t!("to-start"), at_start, jump(Command::Seek { event: 0 })) }
                 { button("back", "back", t!("one-back"), at_start, jump(Command::Back)) }
-                { button("forward", "forward", t!("one-forward"), clock.next_us.is_none(), with(&session, |session, ()| session.forward())) }
+                { button("forward", "forward", t!("one-forward"), clock.next_us.is_none(), session.callback(|session, ()| session.forward())) }
                 { button("end", "last", t!("to-end"), at_end, jump(Command::Seek { event: clock.events })) }
             </div>
             { clock_face }
@@ -64,23 +56,14 @@ pub fn Transport(props: &TransportProps) -> Html {
     }
 }
 
-fn with<T: 'static>(session: &Session, run: fn(&Session, T)) -> Callback<T> {
-    let session = session.clone();
-    Callback::from(move |value| run(&session, value))
-}
-
 /// The virtual time, updated in every frame, and the position of the cursor.
 fn clock_face(scene: &Scene, painters: &mut Painters) -> Html {
     let face = NodeRef::default();
     let painted = face.clone();
     painters.add(move |now_us| write(&painted, &i18n::time(now_us as i64)));
     let clock = &scene.clock;
-    let letter = scene
-        .timeline
-        .branches
-        .iter()
-        .find(|branch| branch.id == clock.branch)
-        .map_or_else(String::new, |branch| branch.letter.clone());
+    let branch = scene.timeline.branches.iter().find(|branch| branch.id == clock.branch);
+    let letter = branch.map_or("", |branch| &branch.letter);
     let place = if clock.event == clock.events { "clock-at-head" } else { "clock-within" };
     let place = i18n::say(&Text::new(place).with("event", clock.event).with("events", clock.events));
     let where_text = t!("clock-on-branch", place = place, branch = letter);

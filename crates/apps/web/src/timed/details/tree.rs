@@ -54,9 +54,5 @@ fn value(row: &Row) -> Html {
             Mark::New => html! { <ins>{ text }</ins> },
         });
     }
-    if row.many {
-        html! { <>{ "{" }{ for shown }{ "}" }</> }
-    } else {
-        html! { <>{ for shown }</> }
-    }
+    html! { <>{ row.many.then_some("{") }{ for shown }{ row.many.then_some("}") }</> }
 }

@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use quorum_lesson::views::PICTURE;
 use quorum_scene::{Command, OpenView, Scene, ViewBody};
-use yew::{Callback, Html, html};
+use yew::{Html, html};
 
 use crate::{
     timed::{
-        board::PictureStage,
+        board::{FloorProps, picture_stage},
         details::{
-            TimelineView, Transport,
+            timeline::TimelineView,
+            transport::Transport,
             views::{Axis, Lanes, SpaceTimeView, board, chart, ring_with_tables, view_panel, view_tabs},
         },
         run::{Session, controls::picture_of},
@@ -45,19 +46,18 @@ pub fn timeline_pane(
     let is_listed = |id: &str| id != PICTURE || lists_picture;
     let views: Vec<_> = scene.views.iter().filter(|view| is_listed(&view.id)).collect();
     let view = scene.view.as_ref().filter(|view| is_listed(&view.id));
-    let (jumping, viewing) = (session.clone(), session.clone());
     html! {
         <>
-            { view_tabs(scene, &views, &Callback::from(move |id| viewing.ask_here(Command::View { id }))) }
+            { view_tabs(scene, &views, &session.callback(|session, id| session.ask_here(Command::View { id }))) }
             <div class="canvas" id="view">
                 if picture_of(scene).is_some() && view.is_some() {
-                    <PictureStage scene={scene.clone()} />
+                    { picture_stage(FloorProps::still(scene.clone())) }
                 } else {
                     { view.map(|view| open_view(session, scene, view, axis)) }
                 }
             </div>
             if has_transport { <Transport session={session.clone()} scene={scene.clone()} /> }
-            <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={Callback::from(move |command| jumping.jump(command))} />
+            <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={session.callback(Session::jump)} />
         </>
     }
 }

@@ -9,7 +9,7 @@ use yew::{Callback, Html, Properties, component, html, use_state};
 use crate::{
     lesson::ProseRenderer,
     t,
-    timed::widgets::Source,
+    timed::widgets::{Source, action_button},
     widgets::{Styled, draw_icon},
 };
 
@@ -44,9 +44,7 @@ pub fn ProtocolCard(props: &ProtocolCardProps) -> Html {
     });
     let renderer = ProseRenderer { legend: scene.legend.clone() };
     let Some(marks) = scene.lesson.as_ref().map(|view| &view.steps) else { return Html::default() };
-    let button = |action: &'static str, icon: &'static str, words: String, press: Callback<()>| {
-        html! { <button class="btn small" data-action={action} onclick={press.reform(|_| ())}>{ draw_icon(icon) }{ words }</button> }
-    };
+    let button = |action, icon, words, press| action_button("btn small", action, Some(icon), words, press);
     let (mut rows, mut unfinished) = (Vec::new(), marks.iter().position(|mark| !mark.done));
     for (index, (step, mark)) in lesson.steps.iter().zip(marks).enumerate() {
         let Some(rule) = prose.section(step.id()).map(|it| &it.rule).filter(|rule| !rule.is_empty()) else { continue };

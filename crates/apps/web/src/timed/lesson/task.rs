@@ -4,7 +4,10 @@ use quorum_lesson::StepSearchResult;
 use quorum_scene::{BudgetView, LessonView, TaskView, i18n::say, search_job::allowed};
 use yew::{Callback, Html, html};
 
-use crate::{t, timed::run::controls::allowed_actions_text, widgets::draw_icon};
+use crate::{
+    t,
+    timed::{run::controls::allowed_actions_text, widgets::action_button},
+};
 
 /// Says which actions the learner can use in this step, if not all.
 pub fn controls(lesson: &LessonView) -> Html {
@@ -31,7 +34,7 @@ pub fn score(task: &TaskView, on_search: &Callback<()>) -> Html {
     };
     let Some(StepSearchResult { found: Some(shortest), .. }) = *search_result else {
         return html! {
-            <p class="breaking"><button class="btn" data-action="search-step" onclick={on_search.reform(|_| ())}>{ draw_icon("search") }{ t!("score-search") }</button></p>
+            <p class="breaking">{ action_button("btn", "search-step", Some("search"), t!("score-search"), on_search.clone()) }</p>
         };
     };
     html! {

@@ -1,16 +1,14 @@
 //! The question of a `turn` step: what has arrived, the node's state, and the ways to react.
 
 use quorum_lesson::{Turn, TurnAnswer, TurnLine, prose::Question};
-use quorum_scene::i18n::say;
+use quorum_scene::{i18n::say, stage_words::with_node_names};
 use yew::{Html, html};
 
-use crate::{lesson::ProseRenderer, t, timed::run::field_text};
-use quorum_scene::stage_words::with_node_names;
+use crate::{lesson::ProseRenderer, t, timed::run::field_list};
 
 fn line(TurnLine { words, fields }: &TurnLine) -> Html {
-    let fields: Vec<_> = fields.iter().map(|field| format!("{} {}", field.name, field_text(field))).collect();
     html! {
-        <span class="line">{ with_node_names(&say(words)) }if !fields.is_empty() { { " " }<small>{ fields.join(" · ") }</small> }</span>
+        <span class="line">{ with_node_names(&say(words)) }if !fields.is_empty() { { " " }<small>{ field_list(fields, " ", " · ") }</small> }</span>
     }
 }
 

@@ -8,13 +8,37 @@ use quorum_kernel::{
     inspect::{Item, Picture},
 };
 use quorum_scene::{
-    Fate, FlightView, LessonView, OpenView, PictureView, PuzzleOutcome, PuzzleView, Scene, TaskView, ViewBody,
+    Fate, FlightView, LessonView, NodeView, OpenView, PictureView, PropertyMode, PropertyView, PuzzleOutcome,
+    PuzzleView, Scene, TaskView, ViewBody,
 };
 
 use super::selection::Selection;
 use crate::t;
 
 pub const MESSAGE_VERBS: [&str; 4] = ["drop", "duplicate", "delay", "deliver"];
+
+pub fn node_of(scene: &Scene, id: NodeId) -> Option<&NodeView> {
+    scene.nodes.iter().find(|node| node.id == id)
+}
+
+pub fn is_isolated(scene: &Scene, id: NodeId) -> bool {
+    node_of(scene, id).is_some_and(|node| node.isolated)
+}
+
+/// The first property that should always hold, but doesn't.
+pub fn broken_property(scene: &Scene) -> Option<&PropertyView> {
+    scene.properties.iter().find(|property| property.mode == PropertyMode::Always && !property.holds)
+}
+
+/// Whether the answer to a question about the run is open.
+pub fn has_answer(scene: &Scene) -> bool {
+    scene.why.is_some() || scene.without.is_some()
+}
+
+/// The open step's task.
+pub fn task_of(scene: &Scene) -> Option<&TaskView> {
+    Some(&scene.lesson.as_ref()?.task)
+}
 
 /// The open step, if it's a puzzle.
 pub fn puzzle_of(scene: &Scene) -> Option<&PuzzleView> {
@@ -40,16 +64,6 @@ pub fn is_free_play(lesson: &LessonView) -> bool {
 /// Whether the learner chooses each event in the open step. A step that has no use for manual mode ends it.
 pub fn chooses_events(scene: &Scene) -> bool {
     scene.actions.is_some() && scene.lesson.as_ref().is_some_and(|it| it.manual == Some(true) || is_free_play(it))
-}
-
-/// Whether the open step asks for a fix.
-pub fn is_fixing(scene: &Scene) -> bool {
-    scene.lesson.as_ref().is_some_and(|lesson| matches!(lesson.task, TaskView::Fix { .. }))
-}
-
-/// Whether the learner is a node in the open step.
-pub fn is_turn(scene: &Scene) -> bool {
-    scene.lesson.as_ref().is_some_and(|lesson| matches!(lesson.task, TaskView::Turn { .. }))
 }
 
 /// Whether the open step runs in real time. Outside lessons, load does, unless the learner chooses each event.
@@ -124,8 +138,9 @@ pub fn allows(allowed: Option<&[String]>, label: &str) -> bool {
 
 /// The nodes that the learner can click to answer the open prediction. That works for answers whose ID is a node's name.
 pub fn answer_nodes(scene: &Scene) -> Vec<NodeId> {
-    let task = scene.lesson.as_ref().map(|lesson| &lesson.task);
-    let Some(TaskView::Predict { answers, verdict: None, running: false, .. }) = task else { return Vec::new() };
+    let Some(TaskView::Predict { answers, verdict: None, running: false, .. }) = task_of(scene) else {
+        return Vec::new();
+    };
     let nodes: Vec<NodeId> = answers.iter().filter_map(|answer| answer.parse().ok()).collect();
     // A single marked node would look like a hint.
     if nodes.len() > 1 { nodes } else { Vec::new() }

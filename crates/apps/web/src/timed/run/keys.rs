@@ -1,19 +1,20 @@
 //! Keyboard shortcuts. They work everywhere on the page, except in text fields.
 
 use gloo::events::{EventListener, EventListenerOptions};
+use quorum_scene::Command;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::{hook, use_effect_with, use_mut_ref};
 
 use super::{
     Session,
+    controls::has_answer,
     state::{AppAction, Dialog, Tab, faster, slower},
 };
 use crate::platform::{
     find, focus,
     query::{Layout, use_query},
 };
-use quorum_scene::Command;
 
 /// What a key does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,8 +103,8 @@ pub fn use_keys(session: &Session) {
             if event.key() == "Tab" {
                 by_mouse.set(false);
             }
-            if event.key() == "Escape" && is_popover_open() {
-                // The browser closes it.
+            if event.key() == "Escape" && find(":popover-open").is_some() {
+                // The browser closes a term's definition.
                 return;
             }
             let modified = event.ctrl_key() || event.alt_key() || event.meta_key();
@@ -124,12 +125,7 @@ pub fn use_keys(session: &Session) {
 /// Whether a dialog is open. Shortcuts are off then, even if the focus isn't in the dialog: Tab can move it to the
 /// browser's own controls.
 fn in_dialog() -> bool {
-    gloo::utils::document().query_selector("dialog[open]").ok().flatten().is_some()
-}
-
-/// Whether a term's definition is open.
-fn is_popover_open() -> bool {
-    gloo::utils::document().query_selector(":popover-open").ok().flatten().is_some()
+    find("dialog[open]").is_some()
 }
 
 /// Whether the focused element uses this key itself.
@@ -175,8 +171,7 @@ fn run(session: &Session, shortcut: Shortcut) {
         Shortcut::Why => ask(session, |event| Command::Why { event }),
         Shortcut::Without => ask(session, |event| Command::Without { event }),
         Shortcut::Escape => {
-            let has_answer = session.scene().is_some_and(|scene| scene.why.is_some() || scene.without.is_some());
-            match find("[data-action=close-drawer]").filter(|_| !has_answer) {
+            match find("[data-action=close-drawer]").filter(|_| !session.scene().as_deref().is_some_and(has_answer)) {
                 Some(close_button) => close_button.click(),
                 None => {
                     session.dismiss_explanation();

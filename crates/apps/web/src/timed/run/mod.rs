@@ -18,11 +18,11 @@ pub mod state;
 
 pub use actions::{StageAction, of_link, words_on_node};
 pub use deferred::Deferred;
-pub use fields::field_text;
+pub use fields::{field_list, field_text};
 pub use keys::use_keys;
 pub use link::{aria_label as link_label, is_cut};
 pub use moved_keys::use_moved_keys;
 pub use painter::{Painters, set, use_painters, write};
 pub use partition::crossing;
 pub use search::{Question, QuestionPart, SearchHandle, SearchState, use_search};
-pub use session::{Session, use_inspected_node, use_session};
+pub use session::{RunProps, Session, use_command, use_inspected_node, use_session};

@@ -1,7 +1,5 @@
 //! Remembers which keys have moved to another server.
 
-use std::rc::Rc;
-
 use litemap::LiteMap;
 use quorum_kernel::{NodeId, inspect::Arrangement};
 use quorum_scene::Scene;
@@ -9,10 +7,9 @@ use yew::{hook, use_mut_ref};
 
 /// The keys whose owner has changed since the run or the lesson's step was opened.
 #[hook]
-pub fn use_moved_keys(scene: Option<Rc<Scene>>) -> Vec<String> {
+pub fn use_moved_keys(scene: &Scene) -> Vec<String> {
     let state = use_mut_ref(|| (None, LiteMap::<String, NodeId>::new_vec()));
     let (since, first_owners) = &mut *state.borrow_mut();
-    let Some(scene) = scene else { return Vec::new() };
     let (Arrangement::Ring(owners) | Arrangement::Buckets(owners)) = &scene.arrangement else { return Vec::new() };
     let run = Some((scene.scenario.clone(), scene.lesson.as_ref().map(|lesson| lesson.step)));
     if *since != run {

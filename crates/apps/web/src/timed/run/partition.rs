@@ -19,11 +19,6 @@ pub struct Partition {
 }
 
 impl Partition {
-    /// A cluster that isn't partitioned.
-    pub fn none(nodes: &[NodeId]) -> Self {
-        Self { sides: vec![nodes.to_vec()] }
-    }
-
     /// Groups the servers that can still reach each other, and adds each client to the servers that it reaches.
     pub fn of(nodes: &[NodeId], links: &[LinkView]) -> Self {
         let (mut clients, mut servers): (Vec<NodeId>, Vec<NodeId>) = nodes.iter().partition(|id| id.is_client());
@@ -32,7 +27,7 @@ impl Partition {
             core::mem::swap(&mut clients, &mut servers);
         }
         if !links.iter().any(|link| link.cut_ab && link.cut_ba) {
-            return Self::none(nodes);
+            return Self { sides: vec![nodes.to_vec()] };
         }
         // A server that only talks to clients, while the others talk to each other, belongs to its clients' side.
         let between_servers = || links.iter().filter(|link| !link.a.is_client() && !link.b.is_client());

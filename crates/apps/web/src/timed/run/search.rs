@@ -53,33 +53,23 @@ impl Reducible for SearchState {
     type Action = SearchAction;
 
     fn reduce(self: Rc<Self>, change: SearchAction) -> Rc<Self> {
-        let under_way = match &*self {
-            SearchState::Running { job, paused, .. } => Some((job.clone(), *paused)),
-            _ => None,
-        };
-        Rc::new(match (change, under_way) {
-            (SearchAction::Begin(job), _) => SearchState::Running { job, progress: None, spent_ms: 0, paused: false },
-            (SearchAction::Close, _) => SearchState::None,
-            (SearchAction::Failed, Some(_)) => SearchState::Failed(Text::new("search-no-worker")),
-            (SearchAction::Pause(wanted), Some(_)) => {
-                let mut next = (*self).clone();
-                if let SearchState::Running { paused, .. } = &mut next {
-                    *paused = wanted;
+        let mut next = (*self).clone();
+        match (change, &mut next) {
+            (SearchAction::Begin(job), _) => next = Self::Running { job, progress: None, spent_ms: 0, paused: false },
+            (SearchAction::Close, _) => next = Self::None,
+            (SearchAction::Failed, Self::Running { .. }) => next = Self::Failed(Text::new("search-no-worker")),
+            (SearchAction::Pause(wanted), Self::Running { paused, .. }) => *paused = wanted,
+            (SearchAction::Reply(reply), Self::Running { job, progress, spent_ms, .. }) => match reply {
+                SearchReply::Progress(latest, ms) => (*progress, *spent_ms) = (Some(latest), ms),
+                SearchReply::Ended(progress, spent_ms, end) => {
+                    next = Self::Ended { job: job.clone(), progress, spent_ms, end: Rc::new(end) }
                 }
-                next
-            }
-            (SearchAction::Reply(SearchReply::Progress(progress, spent_ms)), Some((job, paused))) => {
-                SearchState::Running { job, progress: Some(progress), spent_ms, paused }
-            }
-            (SearchAction::Reply(SearchReply::Ended(progress, spent_ms, end)), Some((job, _))) => {
-                SearchState::Ended { job, progress, spent_ms, end: Rc::new(end) }
-            }
-            (SearchAction::Reply(SearchReply::Refused(why)), Some(_)) => SearchState::Failed(why),
-            (SearchAction::Reply(SearchReply::Ready), Some(_))
-            | (SearchAction::Reply(_) | SearchAction::Failed | SearchAction::Pause(_), None) => {
-                return self;
-            }
-        })
+                SearchReply::Refused(why) => next = Self::Failed(why),
+                SearchReply::Ready => return self,
+            },
+            _ => return self,
+        }
+        Rc::new(next)
     }
 }
 
@@ -201,18 +191,15 @@ fn reply_handler(search: &SearchHandle, job: Rc<SearchJob>) -> impl Fn(FromWorke
                 return;
             }
         };
-        if reply == SearchReply::Ready
-            && let Some(worker) = worker.upgrade()
+        if let Some(worker) = worker.upgrade()
             && let Some(worker) = &*worker.borrow()
         {
-            send(worker, &SearchRequest::Begin(Box::new((*job).clone())));
-        }
-        if matches!(reply, SearchReply::Ended(..) | SearchReply::Refused(_))
-            && let Some(worker) = worker.upgrade()
-            && let Some(worker) = &*worker.borrow()
-        {
-            // The worker is done, and it can hold a gigabyte of memory.
-            worker.end();
+            match reply {
+                SearchReply::Ready => send(worker, &SearchRequest::Begin(Box::new((*job).clone()))),
+                // The worker is done, and it can hold a gigabyte of memory.
+                SearchReply::Ended(..) | SearchReply::Refused(_) => worker.end(),
+                SearchReply::Progress(..) => {}
+            }
         }
         dispatch.dispatch(SearchAction::Reply(reply));
     }

@@ -5,7 +5,10 @@ use std::rc::Rc;
 use quorum_scene::{Problem, Scene};
 use yew::Reducible;
 
-use super::{controls::is_real_time, selection::Selection};
+use super::{
+    controls::{has_answer, is_real_time, node_of},
+    selection::Selection,
+};
 use crate::files::Captions;
 
 /// The speeds that the reader can choose, in virtual seconds per second. The last two are real time, and faster.
@@ -132,7 +135,7 @@ impl AppState {
 
     /// Whether the run's details are shown. The drawer has them on request, or when the reader asked why something happened.
     pub fn shows_details(&self) -> bool {
-        self.wants_details() || self.scene.as_ref().is_some_and(|scene| scene.why.is_some() || scene.without.is_some())
+        self.wants_details() || self.scene.as_deref().is_some_and(has_answer)
     }
 
     /// Whether the details would be shown without an open answer.
@@ -235,7 +238,7 @@ impl Reducible for AppState {
 /// fewer nodes.
 fn still_exists(selected: &Selection, scene: &Scene) -> bool {
     match selected {
-        Selection::Node(id) => scene.nodes.iter().any(|node| node.id == *id),
+        Selection::Node(id) => node_of(scene, *id).is_some(),
         Selection::Message(id) => scene.flights.iter().any(|flight| flight.id == *id),
     }
 }

@@ -15,9 +15,12 @@ use crate::{
         site,
     },
     t,
-    timed::run::{
-        Session,
-        state::{AppAction, Dialog, Tab},
+    timed::{
+        run::{
+            Session,
+            state::{AppAction, Dialog, Tab},
+        },
+        widgets::action_button,
     },
     widgets::{
         departed,
@@ -30,22 +33,20 @@ pub struct SandboxBarProps {
     pub session: Session,
     /// Whether the browser has refused to keep the run.
     pub is_lost: bool,
-    pub on_dialog: Callback<Dialog>,
     pub on_layout: Callback<Layout>,
 }
 
 #[component]
-pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &SandboxBarProps) -> Html {
+pub fn SandboxBar(SandboxBarProps { session, is_lost, on_layout }: &SandboxBarProps) -> Html {
     crate::platform::use_translation();
     let (layout, scene, dismissed) = (use_query().layout, session.scene(), use_state_eq(|| None::<Text>));
     let title = scene.as_ref().map_or_else(|| t!("sandbox"), |scene| title(session, scene));
     if layout.is_embedded() {
         return embedded_bar(title);
     }
-    let open = |dialog: Dialog| on_dialog.reform(move |()| dialog);
-    let (dispatch, restarting, starting) = (session.state.dispatcher(), session.clone(), session.clone());
-    let restart = Callback::from(move |()| {
-        restarting.scene().into_iter().for_each(|scene| restarting.jump(Command::Reset { seed: scene.seed.clone() }));
+    let open = |dialog: Dialog| session.opening(Some(dialog));
+    let restart = session.callback(|session, ()| {
+        session.scene().into_iter().for_each(|scene| session.jump(Command::Reset { seed: scene.seed.clone() }));
     });
     // A learner's own servers have no conditions to ask about.
     let can_ask = scene.as_ref().is_some_and(|scene| scene.scenario.program.is_none());
@@ -56,9 +57,9 @@ pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &S
     html! {
         <header class="lesson-bar">
             { home_link() }
-            { run_tools(title, ("setup", Callback::from(move |()| dispatch.dispatch(AppAction::Tab(Tab::Setup)))), !session.is_manual(), switch(session)) }
+            { run_tools(title, ("setup", session.dispatching(AppAction::Tab(Tab::Setup))), !session.is_manual(), session.callback(|it, ()| switch(it))) }
             if layout == Layout::Lecture {
-                <button class="btn small" data-action="exit" onclick={on_layout.reform(|_| Layout::Normal)}>{ t!("lecture-exit") }</button>
+                { action_button("btn small", "exit", None, t!("lecture-exit"), on_layout.reform(|()| Layout::Normal)) }
             } else {
                 if can_ask { { tool("ask", "question", t!("ask-title"), open(Dialog::Ask)) } }
                 { tool("share", "share", t!("share"), open(Dialog::Share)) }
@@ -67,7 +68,7 @@ pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &S
             <ScreenMenu>
                 { menu_item("runs", t!("runs"), open(Dialog::Runs)) }
                 if let Some(href) = board { <a {href}>{ t!("runs-on-board") }</a> }
-                { menu_item("start-over", t!("sandbox-start-over"), Callback::from(move |()| start_over(&starting))) }
+                { menu_item("start-over", t!("sandbox-start-over"), session.callback(|it, ()| start_over(it))) }
                 { menu_item("restart-run", t!("sandbox-restart"), restart) }
                 if can_ask { { menu_item("find-violation", t!("search-open"), open(Dialog::Search)) } }
                 if layout == Layout::Normal { { menu_item("lecture", t!("teach-lecture"), on_layout.reform(|()| Layout::Lecture)) } }
@@ -90,21 +91,16 @@ pub fn title(session: &Session, scene: &Scene) -> String {
 }
 
 /// Turns the clock on or off. A run from a game's board goes back there, unless it has changed in the meantime.
-fn switch(session: &Session) -> Callback<()> {
+fn switch(session: &Session) {
     let session = session.clone();
-    Callback::from(move |()| {
-        let session = session.clone();
-        if session.is_manual() || session.state.captions.board.is_none() {
-            return session.set_manual(!session.is_manual());
+    if session.is_manual() || session.state.captions.board.is_none() {
+        return session.set_manual(!session.is_manual());
+    }
+    wasm_bindgen_futures::spawn_local(async move {
+        let recording = session.save().await.ok().and_then(|json| Recording::parse(&json).ok());
+        match recording.and_then(|recording| session.state.captions.back_on_board(&recording)) {
+            Some(run) if let Ok(link) = pack(&run.write()).await => site::navigate(&Route::shared(None, &link).href()),
+            _ => session.set_manual(true),
         }
-        wasm_bindgen_futures::spawn_local(async move {
-            let recording = session.save().await.ok().and_then(|json| Recording::parse(&json).ok());
-            match recording.and_then(|recording| session.state.captions.back_on_board(&recording)) {
-                Some(run) if let Ok(link) = pack(&run.write()).await => {
-                    site::navigate(&Route::shared(None, &link).href())
-                }
-                _ => session.set_manual(true),
-            }
-        });
-    })
+    });
 }

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     platform::query::Layout,
     t,
-    timed::run::playback::Clip,
+    timed::run::{Session, playback::Clip},
     widgets::{draw_icon, on_single_click},
 };
 
@@ -37,28 +37,29 @@ impl Sandbox<'_> {
     /// *Back*, the main button, and the other way to go on. A lecturer's remote presses the main button, so there it steps.
     pub fn time_buttons(&self) -> Html {
         let SandboxFrameProps { session, scene, clip, .. } = self.props;
-        let (event, can_go_on, pausing) = (scene.clock.event, scene.clock.next_us.is_some(), session.clone());
+        let (event, can_go_on) = (scene.clock.event, scene.clock.next_us.is_some());
         let last_event = clip.map(|clip| clip.to);
         let is_at_end = last_event.is_some_and(|last| event >= last);
-        let step = self.press(false, move |session, ()| session.step(last_event));
+        let step = self.press(false, session.callback(Session::step).reform(move |()| last_event));
         let step = ("step", "forward", t!("sandbox-step"), (can_go_on && !is_at_end).then_some(step));
         let next_caption = |after| session.state.captions.events().find(|event| *event > after);
-        let play_part = |from, to| self.press(false, move |session, ()| session.play_clip(Clip { from, to }));
-        let play = match *clip {
-            _ if session.state.playing => {
-                ("pause", "pause", t!("pause"), Some(Callback::from(move |()| pausing.play(false))))
-            }
+        let play_part =
+            |from, to| self.press(false, session.callback(Session::play_clip).reform(move |()| Clip { from, to }));
+        let (words, press) = match *clip {
+            _ if session.state.playing => (t!("pause"), Some(session.callback(|it, ()| it.play(false)))),
             Some(Clip { from, to }) => {
                 let (from, words) = if is_at_end { (from, t!("screen-replay")) } else { (event, t!("play")) };
-                ("play", "play", words, Some(play_part(from, next_caption(from).unwrap_or(to))))
+                (words, Some(play_part(from, next_caption(from).unwrap_or(to))))
             }
             None if session.is_manual() => {
-                ("play", "play", t!("play"), can_go_on.then(|| self.press(false, |it, ()| it.play_with_clock())))
+                (t!("play"), can_go_on.then(|| self.press(false, session.callback(|it, ()| it.play_with_clock()))))
             }
-            None if !can_go_on => ("play", "play", t!("screen-make-move"), None),
-            None if let Some(to) = next_caption(event) => ("play", "play", t!("play"), Some(play_part(event, to))),
-            None => ("play", "play", t!("play"), Some(self.press(false, |it, ()| it.play(true)))),
+            None if !can_go_on => (t!("screen-make-move"), None),
+            None if let Some(to) = next_caption(event) => (t!("play"), Some(play_part(event, to))),
+            None => (t!("play"), Some(self.press(false, session.callback(|it, ()| it.play(true))))),
         };
+        let action = if session.state.playing { "pause" } else { "play" };
+        let play = (action, action, words, press);
         let steps_first = (self.layout == Layout::Lecture || session.is_manual()) && !session.state.playing;
         let (main, side) = if steps_first { (step, play) } else { (play, step) };
         let first = clip.map_or(0, |clip| clip.from);

@@ -16,7 +16,7 @@ use crate::{
     timed::{
         board::{FloorProps, PlacedMove},
         run::{
-            SearchState,
+            SearchState, Session,
             controls::is_routine,
             selection::Selection,
             state::{AppState, Dialog},
@@ -58,8 +58,7 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
         has_search.then_some("has-search"),
         dials.is_some().then_some("has-dials"),
     );
-    let seeking = session.clone();
-    let on_seek = Callback::from(move |event| seeking.jump(Command::Seek { event }));
+    let on_seek = session.callback(|session, event| session.jump(Command::Seek { event }));
     html! {
         <div class="frame">
             <div {class}>
@@ -67,7 +66,7 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
                 { sandbox.stage(subjects, in_hand, placed) }
                 <div class="ask">{ search_status(session, scene) }</div>
                 <div class="move-bar" role="group" aria-label={t!("moves")}>
-                    { dials.map(|load| draw_dials(load, session.on_action())) }
+                    { dials.map(|load| draw_dials(load, session.callback(Session::act))) }
                     <>{ for below }</>
                     if clip.is_none() { { time_slider(scene.clock.event, scene.clock.events, &mut session.state.captions.events(), &on_seek) } }
                 </div>

@@ -13,7 +13,7 @@ mod warm_up;
 use std::rc::Rc;
 
 use quorum_lesson::BoardRun;
-use quorum_scene::{Command, Recording, Scenario, i18n::say};
+use quorum_scene::{Command, Recording};
 use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
 
 use self::{bar::SandboxBar, frame::SandboxFrame, keeping::use_keeping, warm_up::use_warm_up};
@@ -21,11 +21,11 @@ use super::{
     details::Detail,
     panels::dialog,
     review::use_review,
-    screen::{Drawer, ScreenRoot, bar_between_scenes, open_tab, use_cards},
+    screen::{Drawer, bar_between_scenes, open_tab, screen_root, use_cards, waiting_stage},
 };
 use crate::{
     files::{Captions, use_lesson_files, use_names_of},
-    lesson::{fallback_link, lesson_loading},
+    lesson::lesson_loading,
     platform::{
         Loaded,
         query::{Layout, Query, use_query},
@@ -34,9 +34,10 @@ use crate::{
     t,
     timed::{
         run::{
+            Session,
             playback::Clip,
             selection::Variant,
-            state::{AppAction, Dialog, Tab},
+            state::{AppAction, Tab},
             use_inspected_node, use_keys, use_session,
         },
         setup::default_scenario,
@@ -123,50 +124,33 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
     use_effect_with((), move |()| dispatch.dispatch(AppAction::Captions(captions.unwrap_or_default())));
     let is_ready = use_warm_up(&session, run.is_none(), clip.map(|clip| clip.from).or(event), by_hand);
     let is_lost = use_keeping(&session, kept.clone(), recorded, is_ready && !layout.is_embedded());
-    let (opening, chosen, dispatch) = (session.clone(), variant.setter(), session.state.dispatcher());
-    let on_open = use_stable(Callback::from(move |scenario: Scenario| opening.run_cluster(scenario)));
+    let (on_open, chosen) = (use_stable(session.callback(Session::run_cluster)), variant.setter());
     let on_variant = use_stable(Callback::from(move |variant| chosen.set(Some(variant))));
-    let pausing = session.clone();
-    let on_dialog = Callback::from(move |dialog: Dialog| {
-        pausing.play(false);
-        pausing.state.dispatch(AppAction::Open(Some(dialog)));
-    });
     let (state, scene) = (&session.state, session.scene().filter(|_| is_ready));
     let tab = scene.as_ref().filter(|_| state.shows_details()).map(|scene| open_tab(scene, false, state.tab));
-    let content = match (&scene, &state.problem) {
-        (Some(scene), _) => {
+    let content = match &scene {
+        Some(scene) => {
             html! { <SandboxFrame session={session.clone()} scene={scene.clone()} is_new={run.is_none()} {clip} lends_view={tab == Some(Tab::Timeline)} /> }
         }
-        (None, Some(problem)) => {
-            html! { <div class="canvas waiting" role="alert"><p>{ say(&problem.text) }</p>{ fallback_link(None) }</div> }
-        }
-        (None, None) => {
-            html! { <div class="canvas waiting"><p role="status" data-loading="">{ t!("engine-starting") }</p></div> }
-        }
+        None => waiting_stage(&session, None),
     };
-    let setup = scene.as_ref().map(|scene| match code {
+    let setup = scene.as_ref().map(|_| match code {
         Some(code) => draw_code(code),
-        None => Detail::Setup { scenario: scene.scenario.clone(), on_open, on_variant }.draw(),
+        None => Detail::Setup { on_open, on_variant }.draw(&session),
     });
-    let on = |action: AppAction| {
-        let dispatch = dispatch.clone();
-        Callback::from(move |()| dispatch.dispatch(action.clone()))
+    let screen = html! {
+        <>
+            { bar_between_scenes(&session, html! { <SandboxBar session={session.clone()} {is_lost} on_layout={on_layout.clone()} /> }) }
+            <main class="below-bar">
+                <>{ content }</>
+                if let Some((scene, tab)) = scene.clone().zip(tab) { <Drawer session={session.clone()} {scene} {tab} {setup} /> }
+            </main>
+            { toast(state.problem.as_ref().filter(|_| scene.is_some()), &session.dispatching(AppAction::Dismiss)) }
+            if state.replaced && state.problem.is_none() {
+                { replaced_toast(&session.callback(|session, ()| session.reopen()), &session.dispatching(AppAction::Replaced(false))) }
+            }
+            <>{ dialog(&session, None, (*variant).clone(), layout == Layout::Lecture) }</>
+        </>
     };
-    let reopening = session.clone();
-    html! {
-        <Styled file="sandbox.css">
-            <ScreenRoot session={session.clone()} class="sandbox">
-                { bar_between_scenes(&session, html! { <SandboxBar session={session.clone()} {is_lost} on_dialog={on_dialog.clone()} on_layout={on_layout.clone()} /> }) }
-                <main class="below-bar">
-                    <>{ content }</>
-                    if let Some((scene, tab)) = scene.clone().zip(tab) { <Drawer session={session.clone()} {scene} {tab} {setup} /> }
-                </main>
-                { toast(state.problem.as_ref().filter(|_| scene.is_some()), &on(AppAction::Dismiss)) }
-                if state.replaced && state.problem.is_none() {
-                    { replaced_toast(&Callback::from(move |()| reopening.reopen()), &on(AppAction::Replaced(false))) }
-                }
-                <>{ dialog(&session, None, (*variant).clone(), layout == Layout::Lecture, on_dialog) }</>
-            </ScreenRoot>
-        </Styled>
-    }
+    html! { <Styled file="sandbox.css">{ screen_root(&session, layout, Some("sandbox"), false, screen) }</Styled> }
 }

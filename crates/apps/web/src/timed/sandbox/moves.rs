@@ -7,7 +7,7 @@ use super::super::screen::Place;
 use crate::{
     t,
     timed::run::{
-        controls::{in_hand, is_routine},
+        controls::{in_hand, is_isolated, is_routine},
         selection::Selection,
     },
 };
@@ -116,26 +116,19 @@ fn split(scene: &Scene, members: &[NodeId], target: NodeId) -> Option<QuickMove>
     let is_member = |node| members.contains(&node);
     let crosses =
         |link: &&LinkView| is_member(link.a) && is_member(link.b) && side.contains(&link.a) != side.contains(&link.b);
-    let labels =
-        |verb: &str, links: Vec<&LinkView>| links.iter().map(|it| format!("{verb} {}|{}", it.a, it.b)).collect();
     let crossing: Vec<&LinkView> = scene.links.iter().filter(crosses).collect();
     let cut: Vec<&LinkView> = scene.links.iter().filter(|link| link.cut_ab || link.cut_ba).collect();
-    let is_isolated = |id| scene.nodes.iter().any(|node| node.id == id && node.isolated);
     if crossing.is_empty() {
         return None;
     }
-    if cut.iter().any(|link| !is_isolated(link.a) && !is_isolated(link.b)) {
-        return Some(QuickMove {
-            id: "split",
-            place: Place::Nowhere,
-            icon: "heal",
-            words: t!("sandbox-heal"),
-            labels: labels("heal", cut),
-        });
-    }
-    let words = t!("sandbox-split", few = side.len(), many = members.len() - side.len());
-    let open = crossing.into_iter().filter(|link| !cut.contains(link)).collect();
-    Some(QuickMove { id: "split", place: Place::Nowhere, icon: "cut", words, labels: labels("cut", open) })
+    let (verb, words, links) = if cut.iter().any(|link| !is_isolated(scene, link.a) && !is_isolated(scene, link.b)) {
+        ("heal", t!("sandbox-heal"), cut)
+    } else {
+        let open = crossing.into_iter().filter(|link| !cut.contains(link)).collect();
+        ("cut", t!("sandbox-split", few = side.len(), many = members.len() - side.len()), open)
+    };
+    let labels = links.iter().map(|link| format!("{verb} {}|{}", link.a, link.b)).collect();
+    Some(QuickMove { id: "split", place: Place::Nowhere, icon: verb, words, labels })
 }
 
 /// The largest minority at the end of the row that's nearer to `target`, so that one wall separates it.

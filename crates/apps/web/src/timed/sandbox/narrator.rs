@@ -2,9 +2,9 @@
 
 use quorum_kernel::inspect::Picture;
 use quorum_lesson::BoardRun;
-use quorum_scene::{Command, PropertyMode, i18n::say, stage_words::label};
+use quorum_scene::{Command, i18n::say, stage_words::label};
 use web_sys::HtmlTextAreaElement;
-use yew::{Callback, Html, InputEvent, TargetCast, html};
+use yew::{Html, InputEvent, TargetCast, html};
 
 use super::{
     selected,
@@ -14,7 +14,7 @@ use crate::{
     t,
     timed::{
         run::{
-            controls::{lost_request, picture},
+            controls::{broken_property, lost_request, picture},
             state::{AppAction, Motion},
         },
         widgets::{StoryCaption, headline},
@@ -24,9 +24,9 @@ use crate::{
 impl Sandbox<'_> {
     pub fn narrator(&self) -> Html {
         let SandboxFrameProps { session, scene, clip, .. } = self.props;
-        let broken = scene.properties.iter().find(|it| it.mode == PropertyMode::Always && !it.holds);
-        let asking = session.clone();
-        let on_why = clip.is_none().then(|| Callback::from(move |event| asking.ask_about(Command::Why { event })));
+        let broken = broken_property(scene);
+        let on_why =
+            clip.is_none().then(|| session.callback(|session, event| session.ask_about(Command::Why { event })));
         let caption = html! { <StoryCaption scene={scene.clone()} playing={session.state.playing} {on_why} /> };
         let selected = selected::draw(self).filter(|_| clip.is_none());
         let lost = lost_request(scene).map(|(node, item)| t!("sandbox-lost", node = node, item = label(item)));
@@ -67,14 +67,14 @@ impl Sandbox<'_> {
         if clip.is_some() {
             return html! { if let Some(words) = words { <p class="own-caption">{ words }</p> } };
         }
-        let (pausing, is_hidden) = (session.clone(), state.selected.is_some());
+        let is_hidden = state.selected.is_some();
         let oninput = move |input: InputEvent| {
             let words = input.target_unchecked_into::<HtmlTextAreaElement>().value();
             state.dispatch(AppAction::Captions(state.captions.clone().with(event, &words)));
         };
         html! {
             <textarea class="own-caption" name="caption" rows="1" aria-label={t!("runs-caption")} placeholder={t!("runs-caption")} hidden={is_hidden}
-                maxlength={BoardRun::TEXT_MAX.to_string()} value={words.unwrap_or_default()} {oninput} onfocus={move |_| pausing.play(false)} />
+                maxlength={BoardRun::TEXT_MAX.to_string()} value={words.unwrap_or_default()} {oninput} onfocus={session.callback(|it, _| it.play(false))} />
         }
     }
 

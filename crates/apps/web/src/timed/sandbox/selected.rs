@@ -13,11 +13,14 @@ use super::{
 use crate::{
     platform::focus,
     t,
-    timed::run::{
-        StageAction,
-        controls::{in_hand, verb_label},
-        field_text, of_link,
-        selection::Selection,
+    timed::{
+        run::{
+            StageAction,
+            controls::{in_hand, node_of, verb_label},
+            field_list, of_link,
+            selection::Selection,
+        },
+        widgets::action_button,
     },
 };
 
@@ -25,34 +28,24 @@ const NODE_VERBS: [&str; 11] =
     ["invoke", "crash", "restart", "isolate", "rejoin", "cross", "pause", "resume", "wipe", "fire", "clock"];
 const MESSAGE_VERBS: [&str; 3] = ["deliver", "duplicate", "delay"];
 
-enum Selected<'a> {
-    Card(&'a NodeView),
-    Letter(&'a FlightView),
-}
-
-fn selected(SandboxFrameProps { session, scene, .. }: &SandboxFrameProps) -> Option<Selected<'_>> {
-    Some(match session.state.selected.as_ref()? {
-        Selection::Node(id) => Selected::Card(scene.nodes.iter().find(|node| node.id == *id)?),
-        Selection::Message(id) => Selected::Letter(scene.flights.iter().find(|flight| flight.id == *id)?),
-    })
-}
-
 /// A heading, and the moves below it.
 pub fn draw(sandbox: &Sandbox<'_>) -> Option<(String, Html)> {
-    let heading = match selected(sandbox.props)? {
-        Selected::Card(node) if node.status == NodeStatus::Down => t!("ballot-down", node = node.id),
-        Selected::Card(node) => t!("node-summary", node = node.id, caption = node.caption.clone()),
-        Selected::Letter(flight) => t!("card-message", name = name(&flight.kind), from = flight.from, to = flight.to),
-    };
-    Some((heading, draw_moves(sandbox)))
-}
-
-fn draw_moves(sandbox: &Sandbox<'_>) -> Html {
-    match selected(sandbox.props) {
-        Some(Selected::Card(node)) => of_card(sandbox, node),
-        Some(Selected::Letter(flight)) => of_letter(&sandbox.props.scene, flight, &act(sandbox, false)),
-        None => Html::default(),
-    }
+    let SandboxFrameProps { session, scene, .. } = sandbox.props;
+    Some(match session.state.selected.as_ref()? {
+        Selection::Node(id) => {
+            let node = node_of(scene, *id)?;
+            let heading = match node.status {
+                NodeStatus::Down => t!("ballot-down", node = node.id),
+                _ => t!("node-summary", node = node.id, caption = node.caption.clone()),
+            };
+            (heading, of_card(sandbox, node))
+        }
+        Selection::Message(id) => {
+            let flight = scene.flights.iter().find(|flight| flight.id == *id)?;
+            let heading = t!("card-message", name = name(&flight.kind), from = flight.from, to = flight.to);
+            (heading, of_letter(scene, flight, &act(sandbox, false)))
+        }
+    })
 }
 
 /// Performs the actions of one move. These buttons disappear when they're pressed, so the focus moves on.
@@ -93,7 +86,7 @@ fn of_card(sandbox: &Sandbox<'_>, node: &NodeView) -> Html {
                 <option selected=true disabled=true>{ t!("sandbox-links") }</option>
                 <>{ for options }</>
             </select>
-            <button data-action="show-state" onclick={move |_| session.show_node(id)}>{ t!("sandbox-show-state") }</button>
+            { action_button("", "show-state", None, t!("sandbox-show-state"), Callback::from(move |()| session.show_node(id))) }
         </div>
     }
 }
@@ -117,11 +110,10 @@ fn hand_over(sandbox: &Sandbox<'_>, server: NodeId) -> Option<Html> {
 }
 
 fn of_letter(scene: &Scene, flight: &FlightView, act: &Callback<Vec<String>>) -> Html {
-    let fields: Vec<String> = flight.fields.iter().map(|it| format!("{}: {}", it.name, field_text(it))).collect();
     let can_move = in_hand(scene, Some(&Selection::Message(flight.id.clone()))).is_some();
     html! {
         <>
-            if !fields.is_empty() { <p class="fields"><code>{ fields.join(", ") }</code></p> }
+            if !flight.fields.is_empty() { <p class="fields"><code>{ field_list(&flight.fields, ": ", ", ") }</code></p> }
             if let Fate::Lost { why, .. } = &flight.fate { <p>{ t!("stage-lost-why", why = why.clone()) }</p> }
             if can_move {
                 <div class="way-list" role="group" aria-label={t!("moves")}>{ buttons(&MESSAGE_VERBS, &|verb| on_message(scene, verb, flight), act) }</div>

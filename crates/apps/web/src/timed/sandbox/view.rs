@@ -46,13 +46,13 @@ pub struct Sandbox<'a> {
 
 impl Sandbox<'_> {
     /// A callback for a press that *Back* can take back.
-    pub fn press<T>(&self, sent_request: bool, run: impl Fn(&Session, T) + 'static) -> Callback<T> {
+    pub fn press<T: 'static>(&self, sent_request: bool, run: Callback<T>) -> Callback<T> {
         let (session, presses) = (self.props.session.clone(), self.opened.presses.clone());
         let event = self.props.scene.clock.event;
         Callback::from(move |value| {
             presses.borrow_mut().retain(|press| press.event < event);
             presses.borrow_mut().push(Press { event, sent_request });
-            run(&session, value);
+            run.emit(value);
             session.select(None);
             session.state.dispatch(AppAction::Replaced(false));
         })
@@ -65,6 +65,7 @@ impl Sandbox<'_> {
     }
 
     pub fn act(&self, sends_request: bool) -> Callback<Vec<String>> {
-        self.press(sends_request, |session, labels: Vec<String>| labels.into_iter().for_each(|it| session.act(it)))
+        let act = |session: &Session, labels: Vec<String>| labels.into_iter().for_each(|it| session.act(it));
+        self.press(sends_request, self.props.session.callback(act))
     }
 }

@@ -22,6 +22,7 @@ use crate::{
             controls::{is_free_play, is_real_time},
             state::{SPEED_HURRIED, SPEED_START},
         },
+        widgets::action_button,
     },
     widgets::{draw_icon, on_single_click},
 };
@@ -95,8 +96,7 @@ impl Player<'_> {
         let button = |action: &'static str, icon: &'static str, words: String, press: Option<Callback<()>>| {
             html! { <button class="time" data-action={action} disabled={press.is_none()} onclick={press.map(|it| it.reform(|_| ()))}>{ draw_icon(icon) }<b>{ words }</b></button> }
         };
-        let session = self.props.session.clone();
-        let forward = scene.clock.next_us.map(|_| Callback::from(move |()| session.forward()));
+        let forward = scene.clock.next_us.map(|_| self.props.session.callback(|session, ()| session.forward()));
         html! {
             if is_free_play(lesson) {
                 { button("retry", "first", t!("task-restart-run"), lesson.tried.then(|| self.command(Command::Retry))) }
@@ -129,7 +129,7 @@ impl Player<'_> {
             (Next::Answer, Some(off)) => ("answer", own(t!("screen-try-answer")), Some(self.try_answer(off))),
             (Next::Answer | Next::AnswerAgain, _) => ("choose", t!("screen-choose"), None),
             (Next::WatchAttack, _) => {
-                ("watch", t!("screen-watch-attack"), Some(self.with_session(Session::watch_found)))
+                ("watch", t!("screen-watch-attack"), Some(self.with_session(|it| it.watch_found(None))))
             }
             (Next::Retry, _) => ("retry", t!("outcome-again"), Some(self.command(Command::Retry))),
             (Next::Leave, _) if self.surroundings.layout == Layout::EmbedStep => {
@@ -187,12 +187,12 @@ impl Player<'_> {
     /// Gives an answer. A prediction also starts its run.
     pub fn try_answer(&self, answer: String) -> Callback<()> {
         let predicts = matches!(self.situation.lesson.task, TaskView::Predict { .. });
-        let press = self.with_session(move |session| {
-            session.lesson_command(Command::Choose { answer: answer.clone() });
-            if predicts {
-                session.lesson_command(Command::Go);
-            }
-        });
+        let (session, choose) = (self.props.session.clone(), Command::Choose { answer });
+        let press = if predicts {
+            self.command(Command::Go).reform(move |()| session.lesson_command(choose.clone()))
+        } else {
+            self.command(choose)
+        };
         let is_main = self.situation.step.takes_apart();
         if self.surroundings.layout == Layout::Lecture && !is_main { self.in_lecture(press) } else { press }
     }
@@ -220,7 +220,7 @@ impl Player<'_> {
             }
             _ => Some(("try-again", "undo", t!("screen-replay"), self.command(Command::Retry))),
         };
-        html! { <span>if let Some((action, icon, words, press)) = button { <button data-action={action} onclick={press.reform(|_| ())}>{ draw_icon(icon) }{ words }</button> }</span> }
+        html! { <span>{ button.map(|(action, icon, words, press)| action_button("", action, Some(icon), words, press)) }</span> }
     }
 
     /// Plays once more how the chosen fix has failed, while the narrator explains that.
@@ -228,7 +228,7 @@ impl Player<'_> {
         let TaskView::Fix { chosen: Some((answer, status)), .. } = &self.situation.lesson.task else { return None };
         match status {
             _ if !matches!(self.heading, Heading::Failure(_)) => None,
-            FixStatus::FellToSearch => Some(self.with_session(Session::watch_found)),
+            FixStatus::FellToSearch => Some(self.with_session(|it| it.watch_found(None))),
             _ => Some(self.command(Command::Choose { answer: answer.clone() })),
         }
     }
@@ -246,12 +246,13 @@ impl Player<'_> {
                 )
             }
             // In a lab, the main button leaves the step once the tests pass, but the run is still worth watching.
-            () if lesson.task == TaskView::Write && lesson.settled => Some(
-                html! { <button data-action="play" onclick={move |_| session.release()}>{ draw_icon("play") }{ t!("play") }</button> },
-            ),
-            () if self.situation.step.takes_apart() && self.next == Next::Leave => Some(
-                html! { <button data-action="other-rules" onclick={self.ask_again().reform(|_| ())}>{ draw_icon("undo") }{ t!("take-apart-again") }</button> },
-            ),
+            () if lesson.task == TaskView::Write && lesson.settled => {
+                let play = session.callback(|session, ()| session.release());
+                Some(action_button("", "play", Some("play"), t!("play"), play))
+            }
+            () if self.situation.step.takes_apart() && self.next == Next::Leave => {
+                Some(action_button("", "other-rules", Some("undo"), t!("take-apart-again"), self.ask_again()))
+            }
             () => self.hint_button(),
         };
         html! { <span>{ button }</span> }

@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use quorum_scene::{
-    Command, NodeStatus, NodeView, PropertyMode, Scenario, Scene,
+    Command, NodeStatus, NodeView, Scenario, Scene,
     i18n::{name, say},
+    stage_words::with_node_names,
 };
 use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_memo, use_state_eq};
 
@@ -13,10 +14,13 @@ use crate::{
     t,
     timed::{
         board::{Floor, FloorProps, PlacedMove, first_phrase},
-        run::{Session, use_session},
+        run::{
+            Session,
+            controls::{broken_property, node_of},
+            use_session,
+        },
     },
 };
-use quorum_scene::stage_words::with_node_names;
 
 #[derive(Properties, PartialEq)]
 pub struct ComparedProps {
@@ -55,9 +59,9 @@ fn run(floor: FloorProps, own: &Scene, is_open: bool, on_open: &Callback<()>) ->
     let scene = floor.scene.clone();
     let has_clients = scene.nodes.iter().any(|node| node.id.is_client());
     let is_race = scene.nodes.iter().filter(|node| node.id.is_client()).count() == 1;
-    let broken = scene.properties.iter().find(|it| it.mode == PropertyMode::Always && !it.holds);
+    let broken = broken_property(&scene);
     let line = |node: &NodeView| {
-        let has_asked = own.nodes.iter().any(|same| same.id == node.id && same.asked.is_some());
+        let has_asked = node_of(own, node.id).is_some_and(|same| same.asked.is_some());
         let is_answered = node.status == NodeStatus::Up && node.is_idle() && has_asked;
         let status = match node.status {
             NodeStatus::Up if node.caption.id == "client-waits" => t!("screen-waits"),
@@ -125,12 +129,8 @@ fn Follower(props: &FollowerProps) -> Html {
     match (scene, &session.state.problem) {
         (Some(scene), _) => {
             let (is_playing, moves) = (props.leader.state.playing, props.moves.clone());
-            run(
-                FloorProps { is_playing, moves, ..FloorProps::still(scene) },
-                &props.scene,
-                props.is_open,
-                &props.on_open,
-            )
+            let floor = FloorProps { is_playing, moves, ..FloorProps::still(scene) };
+            run(floor, &props.scene, props.is_open, &props.on_open)
         }
         (None, problem) => {
             let words = problem.as_ref().map_or_else(|| t!("engine-starting"), |problem| say(&problem.text));

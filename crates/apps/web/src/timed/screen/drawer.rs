@@ -20,9 +20,10 @@ use crate::{
         lesson::draw_recap,
         run::{
             Session,
-            controls::{picture, puzzle_of},
+            controls::{has_answer, picture, puzzle_of},
             state::{AppAction, Tab},
         },
+        widgets::focus_on,
     },
     widgets::{Styled, draw_icon},
 };
@@ -31,7 +32,7 @@ use crate::{
 pub fn open_tab(scene: &Scene, has_card: bool, chosen: Option<Tab>) -> Tab {
     match chosen {
         Some(Tab::Timeline) => Tab::Timeline,
-        _ if scene.why.is_some() || scene.without.is_some() => Tab::State,
+        _ if has_answer(scene) => Tab::State,
         Some(Tab::Moves) if scene.actions.is_none() => Tab::State,
         Some(tab) => tab,
         None if has_card => Tab::Protocol,
@@ -69,9 +70,7 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
             asking.ask_here(Command::View { id: Some(SPACE_TIME.to_owned()) });
         }
     });
-    use_effect_with(close_button.clone(), |button| {
-        let _unfocused = button.cast::<web_sys::HtmlElement>().map(|button| button.focus());
-    });
+    use_effect_with(close_button.clone(), focus_on);
     let tab_button = |own: Tab, id: &'static str, words: String| {
         let session = session.clone();
         let onclick = move |_| {
@@ -86,25 +85,21 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
     let content = match tab {
         Tab::Protocol => card.clone().unwrap_or_default(),
         Tab::Setup => Html::default(),
-        Tab::Rules => Detail::Rules { session: session.clone(), scene: scene.clone() }.draw(),
+        Tab::Rules => Detail::Rules.draw(session),
         Tab::Story => html! {
             <div class="prose story-so-far" tabindex="0">
                 { puzzle_of(scene).map(|puzzle| draw_recap(session, puzzle)) }
                 <>{ for story.iter().map(|thought| renderer.blocks(thought)) }</>
             </div>
         },
-        Tab::State => Detail::State { session: session.clone(), scene: scene.clone() }.draw(),
-        Tab::Moves => Detail::Actions { session: session.clone(), scene: scene.clone() }.draw(),
-        Tab::Timeline => {
-            let (session, scene) = (session.clone(), scene.clone());
-            Detail::Timeline { session, scene, axis, lists_picture, has_transport: setup.is_some() }.draw()
-        }
+        Tab::State => Detail::State.draw(session),
+        Tab::Moves => Detail::Moves.draw(session),
+        Tab::Timeline => Detail::Timeline { axis, lists_picture, has_transport: setup.is_some() }.draw(session),
     };
-    let closing = session.clone();
-    let close = move |_| {
+    let close = session.callback(|session, _| {
         focus("[data-action=details]");
-        closing.show_details(false);
-    };
+        session.show_details(false);
+    });
     html! {
         <section class="drawer" aria-label={t!("screen-drawer")} data-wide={(tab == Tab::Timeline).then_some("")}>
             <nav aria-label={t!("screen-drawer")}>

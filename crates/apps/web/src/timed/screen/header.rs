@@ -13,7 +13,10 @@ use crate::{
         use_translation,
     },
     t,
-    timed::run::{Session, state::Dialog},
+    timed::{
+        run::{Session, state::Dialog},
+        widgets::action_button,
+    },
     widgets::draw_icon,
 };
 
@@ -29,19 +32,18 @@ pub struct LessonHeaderProps {
     pub notices: Vec<String>,
     /// Opens the step with this index.
     pub go_to: Callback<u32>,
-    pub on_dialog: Callback<Dialog>,
     pub on_forget: Callback<()>,
 }
 
 #[component]
 pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
-    let LessonHeaderProps { session, files, notices, on_dialog, .. } = props;
+    let LessonHeaderProps { session, files, notices, .. } = props;
     use_translation();
     let (query, dismissed) = (use_query(), use_state_eq(Vec::<String>::new));
     let layout = query.layout;
     let scene = session.scene();
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
-    let open = |dialog: Dialog| on_dialog.reform(move |()| dialog);
+    let open = |dialog: Dialog| session.opening(Some(dialog));
     let is_solved = lesson.and_then(|lesson| lesson.steps.get(lesson.step as usize)?.best).is_some();
     // A student who is stuck must not lose the points of later steps.
     let is_unlocked = props.is_assigned || layout.is_for_show();
@@ -59,13 +61,13 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
             <b>{ if layout == Layout::Preview { t!("editor-preview-about") } else { files.prose.title.clone() } }</b>
             { stepped.map(|lesson| step_bar(lesson, Part::around(&files.lesson, lesson.step), props.has_ended, is_unlocked, &props.go_to)) }
             <span class="push" />
-            if layout == Layout::Lecture {
-                <a class="btn small" data-action="exit" href={exit}>{ t!("lecture-exit") }</a>
-            } else if layout.is_embedded() {
-                <a class="btn small" data-action="exit" href={exit} target="_blank">{ t!("embed-exit") }</a>
+            if layout == Layout::Lecture || layout.is_embedded() {
+                <a class="btn small" data-action="exit" href={exit} target={layout.is_embedded().then_some("_blank")}>
+                    { if layout.is_embedded() { t!("embed-exit") } else { t!("lecture-exit") } }
+                </a>
             }
             if props.has_hand_in && !layout.is_for_show() {
-                <button class="btn small" data-action="hand-in" onclick={open(Dialog::HandIn).reform(|_| ())}>{ t!("hand-in") }</button>
+                { action_button("btn small", "hand-in", None, t!("hand-in"), open(Dialog::HandIn)) }
             }
             { details_button(session, if crate::timed::lesson::has_card(&files.prose) { t!("protocol-yours") } else { t!("screen-drawer") }) }
             if layout != Layout::Preview {

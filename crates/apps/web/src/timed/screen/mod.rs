@@ -23,7 +23,7 @@ use quorum_lesson::{
     SavedProgress, Term,
     prose::{Block, Prose},
 };
-use quorum_scene::{Command, Text, i18n::say};
+use quorum_scene::{Command, Text};
 use yew::{
     Callback, Html, Properties, component, hook, html, use_effect_with, use_force_update, use_memo, use_node_ref,
     use_state_eq,
@@ -31,7 +31,7 @@ use yew::{
 
 pub use self::{
     aiming::draw_way,
-    chrome::{ScreenRoot, bar_between_scenes, details_button},
+    chrome::{bar_between_scenes, details_button, screen_root, waiting_stage},
     drawer::{Drawer, open_tab},
     moves::{Place, Way, on_message, on_node},
     script::sentences,
@@ -42,20 +42,20 @@ use self::{attempt::use_kept_attempt, header::LessonHeader};
 use super::panels::dialog;
 use crate::{
     files::LessonFiles,
-    lesson::{Definitions, NextEngine, ProseRenderer, fallback_link},
+    lesson::{Definitions, NextEngine, ProseRenderer},
     platform::{
         query::{Layout, use_query},
         use_translation,
     },
-    t,
     timed::{
         lesson::{Ending, ProtocolCard, has_card},
         run::{
             Session,
             controls::chooses_events,
             state::{AppAction, Dialog, Tab},
-            use_inspected_node, use_keys,
+            use_command, use_inspected_node, use_keys,
         },
+        widgets::focus_on,
     },
     widgets::toast,
 };
@@ -104,21 +104,12 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
     use_kept_attempt(props, !props.is_shared && !layout.is_for_show());
     let setter = ended.setter();
     use_effect_with((*turn, session.step_id()), move |_| setter.set(false));
-    use_effect_with((*ended, title.clone()), |(_, title)| {
-        let _unfocused = title.cast::<web_sys::HtmlElement>().map(|title| title.focus());
-    });
+    use_effect_with((*ended, title.clone()), |(_, title)| focus_on(title));
     let go_to = {
         let (session, ended) = (session.clone(), ended.clone());
         Callback::from(move |index| {
             ended.set(false);
             session.lesson_command(Command::Step { index });
-        })
-    };
-    let on_dialog = {
-        let session = session.clone();
-        Callback::from(move |dialog| {
-            session.play(false);
-            session.state.dispatch(AppAction::Open(Some(dialog)));
         })
     };
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
@@ -133,9 +124,9 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
         });
         html! { <ProtocolCard {scene} lesson={files.lesson.clone()} prose={prose.clone()} has_ended={*ended} go_to={go_to.clone()} {on_replay} /> }
     });
-    let content = match (scene.as_ref().zip(lesson), &session.state.problem) {
-        (Some((scene, lesson)), _) if *ended => {
-            let on_hand_in = on_dialog.reform(|()| Dialog::HandIn);
+    let content = match scene.as_ref().zip(lesson) {
+        Some((scene, lesson)) if *ended => {
+            let on_hand_in = session.opening(Some(Dialog::HandIn));
             let on_hand_in = props.has_hand_in.then_some(&on_hand_in);
             let ending = Ending {
                 scene,
@@ -150,7 +141,7 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
             };
             html! { <div class="lesson" lang={*lang}>{ ending.draw(&ProseRenderer { legend: scene.legend.clone() }) }</div> }
         }
-        (Some((scene, lesson)), _) => {
+        Some((scene, lesson)) => {
             let (next, ended) = (lesson.step + 1, ended.setter());
             let on_leave = if (next as usize) < lesson.steps.len() {
                 go_to.reform(move |()| next)
@@ -162,22 +153,16 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
                     on_hint={props.on_hint.clone()} {on_leave} workshop={props.workshop.clone()} lends_view={tab == Some(Tab::Timeline)} />
             }
         }
-        (None, Some(problem)) => {
-            html! { <div class="canvas waiting" role="alert"><p>{ say(&problem.text) }</p>{ fallback_link(Some(files.route())) }</div> }
-        }
-        (None, None) => {
-            html! { <div class="canvas waiting"><p role="status" data-loading="">{ t!("engine-starting") }</p></div> }
-        }
+        None => waiting_stage(session, Some(files.route())),
     };
-    let dispatch = session.state.dispatcher();
     let header = html! {
         <LessonHeader session={session.clone()} files={files.clone()} has_ended={*ended} is_assigned={props.is_assigned} has_hand_in={props.has_hand_in} banner={props.banner.clone()}
-            notices={props.notices.clone()} go_to={go_to.clone()} on_dialog={on_dialog.clone()} on_forget={props.on_forget.clone()} />
+            notices={props.notices.clone()} go_to={go_to.clone()} on_forget={props.on_forget.clone()} />
     };
     // The editor has a main part of its own.
     let main = if layout == Layout::Preview { "div" } else { "main" };
-    html! {
-        <ScreenRoot session={session.clone()} has_ended={*ended}>
+    let screen = html! {
+        <>
             { bar_between_scenes(session, header) }
             <@{main} class="below-bar">
                 <>{ content }</>
@@ -185,13 +170,14 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
                     <Drawer session={session.clone()} {scene} {tab} {card} story={story.borrow().clone()} />
                 }
             </@>
-            { toast(session.state.problem.as_ref().filter(|_| scene.is_some()), &Callback::from(move |()| dispatch.dispatch(AppAction::Dismiss))) }
+            { toast(session.state.problem.as_ref().filter(|_| scene.is_some()), &session.dispatching(AppAction::Dismiss)) }
             // Somebody who only looks at the first step shouldn't pay for another engine.
             <>if layout == Layout::Normal && lesson.is_some_and(|lesson| lesson.step > 0) { <NextEngine id={files.id.clone()} /> }</>
             <Definitions terms={props.terms.clone()} />
-            <>{ dialog(session, Some(files.clone()), None, layout == Layout::Lecture, on_dialog.clone()) }</>
-        </ScreenRoot>
-    }
+            <>{ dialog(session, Some(files.clone()), None, layout == Layout::Lecture) }</>
+        </>
+    };
+    screen_root(session, layout, None, *ended, screen)
 }
 
 type Story = Vec<Vec<Block>>;
@@ -214,12 +200,7 @@ fn use_story(since: (u32, String), is_shown: bool) -> (Rc<RefCell<Story>>, Callb
 /// Asks for the cards' content whenever a run was opened without it.
 #[hook]
 pub fn use_cards(session: &Session) {
-    let asking = session.clone();
-    use_effect_with(session.scene().is_some_and(|scene| scene.cards.is_none()), move |lacks_cards| {
-        if *lacks_cards {
-            asking.ask(Command::ShowCards);
-        }
-    });
+    use_command(session, session.scene().filter(|scene| scene.cards.is_none()).map(|_| Command::ShowCards));
 }
 
 /// Ends manual mode in steps that have no use for it, because the screen has no switch for that.

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{CompactSort, digest, joined_ids};
 use quorum_scene::{LessonView, TaskView};
-use yew::{Callback, Html, html};
+use yew::{Html, html};
 
 use super::{
     super::details::Detail,
@@ -14,7 +14,7 @@ use crate::{
     t,
     timed::{
         lesson::{draw_search, score, turn},
-        run::{controls::chooses_events, field_text, selection::Selection},
+        run::{controls::chooses_events, field_list, selection::Selection},
         search::search_status,
         widgets::StoryCaption,
     },
@@ -36,12 +36,11 @@ impl Player<'_> {
     fn about_letter(&self) -> Option<Html> {
         let Selection::Message(id) = self.props.session.state.selected.as_ref()? else { return None };
         let flight = self.props.scene.flights.iter().find(|flight| flight.id == *id)?;
-        let fields = flight.fields.iter().filter(|_| self.props.workshop.is_some());
-        let fields: Vec<String> = fields.map(|field| format!("{}: {}", field.name, field_text(field))).collect();
+        let has_fields = self.props.workshop.is_some() && !flight.fields.is_empty();
         Some(html! {
             <p>
                 { t!("screen-selected", from = flight.from, to = flight.to, name = flight.kind.as_str()) }
-                if !fields.is_empty() { { " " }<code>{ fields.join(", ") }</code> }
+                if has_fields { { " " }<code>{ field_list(&flight.fields, ": ", ", ") }</code> }
             </p>
         })
     }
@@ -137,13 +136,12 @@ impl Player<'_> {
     pub fn panel(&self) -> Html {
         let (Situation { scene, lesson, step, .. }, session) = (self.situation, &self.props.session);
         let is_searching = self.situation.has_search() && session.search.step().as_deref() == Some(step.id());
-        let searching = session.clone();
         html! {
             <>
                 { draw_search(&lesson.task) }
-                { score(&lesson.task, &Callback::from(move |()| searching.search_for_step())) }
+                { score(&lesson.task, &session.callback(|session, ()| session.search_for_step())) }
                 if is_searching { { search_status(session, scene) } }
-                if chooses_events(scene) { { Detail::Actions { session: session.clone(), scene: self.props.scene.clone() }.draw() } }
+                if chooses_events(scene) { { Detail::Moves.draw(session) } }
             </>
         }
     }

@@ -8,7 +8,6 @@ use quorum_lesson::{
     prose::{Block, Prose},
 };
 use quorum_scene::{Command, Scene, i18n::say};
-use web_sys::HtmlElement;
 use yew::{Callback, Html, NodeRef, Properties};
 
 use super::{
@@ -22,7 +21,10 @@ use crate::{
     lesson::ProseRenderer,
     platform::query::Layout,
     t,
-    timed::run::{SearchState, Session, controls::in_hand, selection::Selection},
+    timed::{
+        run::{SearchState, Session, controls::in_hand, selection::Selection},
+        widgets::focus_on,
+    },
 };
 
 #[derive(Properties, PartialEq)]
@@ -32,20 +34,15 @@ pub struct StepProps {
     pub source: Rc<Lesson>,
     pub prose: Rc<Prose>,
     /// The language of the lesson's text, if it isn't the page's.
-    #[prop_or_default]
     pub lang: Option<&'static str>,
     /// Called with each part of the story.
-    #[prop_or_default]
     pub on_said: Callback<Vec<Block>>,
-    #[prop_or_default]
     pub on_hint: Callback<()>,
     /// Leaves the finished step.
     pub on_leave: Callback<()>,
     /// The editor of a `write` step.
-    #[prop_or_default]
     pub workshop: Option<Html>,
     /// Whether the engine's open view is the drawer's.
-    #[prop_or_default]
     pub lends_view: bool,
 }
 
@@ -113,27 +110,30 @@ impl<'a> Player<'a> {
         self.set_reading.reform(move |()| reading.clone())
     }
 
-    /// A callback that changes the run. The main button gets the focus, because it's always the way on.
-    pub fn with_session(&self, change: impl Fn(&Session) + 'static) -> Callback<()> {
-        let (session, set_reading, main_button) =
-            (self.props.session.clone(), self.set_reading.clone(), self.surroundings.main_button.clone());
+    /// A callback that changes the run.
+    pub fn with_session(&self, change: fn(&Session)) -> Callback<()> {
+        let session = self.props.session.clone();
+        self.after_change().reform(move |()| change(&session))
+    }
+
+    /// Follows each change to the run. The main button gets the focus, because it's always the way on.
+    fn after_change(&self) -> Callback<()> {
+        let (set_reading, main_button) = (self.set_reading.clone(), self.surroundings.main_button.clone());
         Callback::from(move |()| {
-            change(&session);
             set_reading.emit(Reading::default());
-            if let Some(button) = main_button.cast::<HtmlElement>() {
-                let _unfocused = button.focus();
-            }
+            focus_on(&main_button);
         })
     }
 
     pub fn command(&self, command: Command) -> Callback<()> {
-        self.with_session(move |session| session.lesson_command(command.clone()))
+        let session = self.props.session.clone();
+        self.after_change().reform(move |()| session.lesson_command(command.clone()))
     }
 
     /// A callback that performs the actions of one move.
     pub fn act_on(&self) -> Callback<Vec<String>> {
-        let (session, done) = (self.props.session.clone(), self.with_session(|_| ()));
-        done.reform(move |labels| {
+        let session = self.props.session.clone();
+        self.after_change().reform(move |labels| {
             session.select(None);
             session.act_together(labels);
         })

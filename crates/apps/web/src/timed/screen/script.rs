@@ -8,8 +8,9 @@ use quorum_lesson::{
     prose::{Block, Inline, Prose, Section},
 };
 use quorum_scene::{
-    Caption, Fate, FlightView, LessonView, PuzzleOutcome, PuzzleView, Scene, TaskView, i18n::say,
-    stage_words::of_letter,
+    Caption, Fate, FlightView, LessonView, PuzzleOutcome, PuzzleView, Scene, TaskView,
+    i18n::say,
+    stage_words::{of_letter, with_node_names},
 };
 
 use crate::{
@@ -21,7 +22,6 @@ use crate::{
         playback::is_plain_arrival,
     },
 };
-use quorum_scene::stage_words::with_node_names;
 
 /// The line above the board.
 #[derive(Clone, Debug, PartialEq)]
@@ -284,7 +284,7 @@ impl<'a> Situation<'a> {
         // Time goes straight on to the next held letter, so that stop also tells about the move.
         let moved_us = if held.is_some() { clock.event_us } else { clock.now_us };
         let is_dropped = |flight: &&Arc<FlightView>| matches!(&flight.fate, Fate::Lost { at_us, why } if *at_us == moved_us && why.id == "lost-dropped");
-        let is_own_move = is_now && events.iter().any(|event| event.at_cursor && event.is_manual);
+        let is_own_move = events.iter().any(|event| event.at_cursor && event.is_manual);
         let event = match flights.iter().rfind(is_dropped) {
             // The learner didn't see the events that set up the step.
             _ if self.lesson.at_start => Some(t!("screen-sentence", words = t!("caption-step-start"))),
@@ -292,13 +292,15 @@ impl<'a> Situation<'a> {
                 Some(t!("screen-dropped", from = flight.from, to = flight.to))
             }
             // The learner has already read about their own move.
-            _ if !is_now && events.iter().any(|event| event.at_cursor && event.is_manual) => None,
+            _ if !is_now && is_own_move => None,
             _ if is_plain_arrival(caption) => self.arrival(),
             _ => caption.rests.then(|| event(caption)),
         };
         let prompt = match held {
             Some(flight) => Some(t!("screen-held", from = flight.from, to = flight.to)),
-            None if is_own_move && can_move(self.scene) && clock.next_us.is_some() => Some(t!("screen-after-move")),
+            None if is_now && is_own_move && can_move(self.scene) && clock.next_us.is_some() => {
+                Some(t!("screen-after-move"))
+            }
             None if is_free_play(self.lesson) && clock.next_us.is_none() => Some(t!("screen-stuck")),
             None if can_move(self.scene) => {
                 self.advice_on_letters().or_else(|| (!is_now || event.is_none()).then(|| t!("screen-quiet")))
@@ -350,12 +352,8 @@ impl<'a> Situation<'a> {
     }
 
     pub fn why(self, answer: &str) -> Vec<Block> {
-        self.section
-            .question
-            .as_ref()
-            .and_then(|question| question.choice(answer))
-            .map(|it| it.why.clone())
-            .unwrap_or_default()
+        let choice = self.section.question.as_ref().and_then(|question| question.choice(answer));
+        choice.map(|choice| choice.why.clone()).unwrap_or_default()
     }
 
     /// The step's closing text, and its incident.

@@ -17,12 +17,11 @@ use super::{super::details::Detail, compared::Compared};
 use crate::{
     t,
     timed::{
-        board::{Floor, FloorProps, PictureStage, has_own_drawing, is_broken, letter_in_hand, lineup, shared_stakes},
+        board::{Floor, FloorProps, has_own_drawing, is_broken, letter_in_hand, lineup, picture_stage, shared_stakes},
         details::views::{has_names, ring_playground, simple_ring, use_axis, view_panel},
         run::{
             Session,
             controls::{is_real_time, picture, picture_of},
-            selection::Selection,
             use_moved_keys,
         },
         widgets::draw_trends,
@@ -82,7 +81,7 @@ pub struct StageProps {
 pub fn Stage(StageProps { session, floor, subjects, lends_view, subtitle }: &StageProps) -> Html {
     crate::platform::use_translation();
     let (scene, axis, Subjects { all: subjects, chosen, choose }) = (&floor.scene, use_axis(), subjects);
-    let moved_keys = use_moved_keys(Some(scene.clone()));
+    let moved_keys = use_moved_keys(scene);
     let is_playground = matches!(chosen.as_str(), PLAY_MODULO | PLAY_RING | PLAY_POINTS);
     let wanted = (*chosen != NETWORK).then(|| if is_playground { RING.to_owned() } else { (*chosen).clone() });
     let view = scene.view.as_ref().filter(|view| !lends_view && Some(&view.id) == wanted.as_ref());
@@ -100,15 +99,13 @@ pub fn Stage(StageProps { session, floor, subjects, lends_view, subtitle }: &Sta
     let with_moves = use_nodes_with_moves(floor);
     let drawing = view.map(|view| match &view.body {
         ViewBody::Ring(ring) if is_playground => ring_playground(scene, ring, chosen),
-        _ if picture_of(scene).is_some() => {
-            html! { <PictureStage scene={scene.clone()} choices={floor.choices.clone()} moves={floor.moves.clone()} on_choose={floor.on_select.reform(Selection::Node)} /> }
-        }
+        _ if picture_of(scene).is_some() => picture_stage(floor.clone()),
         // Without its tables, a ring doesn't wait for the other views' code.
         ViewBody::Ring(ring) if has_names(ring) => {
             let drawing = simple_ring(floor, ring, &moved_keys, &with_moves);
             view_panel(view, html! { <Styled file="ring.css">{ drawing }</Styled> })
         }
-        _ => Detail::View { session: session.clone(), scene: scene.clone(), axis }.draw(),
+        _ => Detail::View(axis).draw(session),
     });
     let has_seats = picture_of(scene).is_some()
         || view.is_none_or(|view| matches!(&view.body, ViewBody::Ring(ring) if has_names(ring) && !is_playground));
@@ -152,7 +149,7 @@ pub fn still(floor: FloorProps) -> Html {
     let scene = &floor.scene;
     let is_picture = first_subject(scene, &subjects(scene)) == PICTURE && picture_of(scene).is_some();
     let content = if is_picture {
-        html! { <PictureStage scene={scene.clone()} /> }
+        picture_stage(floor)
     } else {
         html! { <Floor ..floor /> }
     };

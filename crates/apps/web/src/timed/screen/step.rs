@@ -2,7 +2,6 @@
 
 use std::{cell::RefCell, sync::Arc};
 
-use litemap::LiteMap;
 use quorum_kernel::NodeId;
 use quorum_lesson::prose::{Aside, Block, plain};
 use quorum_scene::{FixStatus, PuzzleOutcome, Scenario, Scene, TaskView};
@@ -31,7 +30,7 @@ use crate::{
         board::FloorProps,
         run::{
             Session,
-            controls::{answer_nodes, is_free_play, puzzle_of},
+            controls::{answer_nodes, is_free_play, puzzle_of, task_of},
             selection::Selection,
             state::Pane,
         },
@@ -57,9 +56,13 @@ type Telling = (Option<Arc<Scenario>>, Vec<(String, u32)>);
 #[hook]
 fn use_told_notes(scene: &Scene) -> (Vec<String>, bool) {
     // A lecturer can go back to an earlier step.
-    let all = use_mut_ref(LiteMap::<u32, Telling>::new_vec);
+    let all = use_mut_ref(Vec::<Telling>::new);
     let (mut all, event) = (all.borrow_mut(), scene.clock.event);
-    let (scenario, told) = all.entry(scene.lesson.as_ref().map_or(0, |lesson| lesson.step)).or_default();
+    let step = scene.lesson.as_ref().map_or(0, |lesson| lesson.step as usize);
+    if all.len() <= step {
+        all.resize_with(step + 1, Telling::default);
+    }
+    let (scenario, told) = &mut all[step];
     // Another answer has another run.
     if scenario.replace(scene.scenario.clone()).as_ref() != Some(&scene.scenario) {
         told.clear();
@@ -77,7 +80,7 @@ fn use_told_notes(scene: &Scene) -> (Vec<String>, bool) {
 #[hook]
 fn use_wrong_answers(scene: &Scene) -> Vec<String> {
     let tried = use_memo(scene.lesson.as_ref().map(|lesson| lesson.step), |_| RefCell::new(Vec::new()));
-    let wrong = match scene.lesson.as_ref().map(|lesson| &lesson.task) {
+    let wrong = match task_of(scene) {
         Some(TaskView::Quiz { chosen, right: Some(false), .. }) => chosen.as_ref(),
         Some(TaskView::Fix { chosen: Some((id, FixStatus::FellToAttack | FixStatus::FellToSearch)), .. }) => Some(id),
         Some(TaskView::Turn { turn, chosen: Some(id), running: false, is_secret: false, .. }) => {
@@ -196,7 +199,6 @@ impl Player<'_> {
         };
         let lines = |block: &Block| columns(&plain(std::slice::from_ref(block))).div_ceil(PHONE_COLUMNS) + 1;
         let style = format!("--story-lines:{}", self.situation.introduction().iter().map(lines).sum::<usize>());
-        let acting = session.clone();
         html! {
             <div {class} {style} data-outcome={outcome} data-pane={pane}>
                 { self.narrator() }
@@ -212,7 +214,7 @@ impl Player<'_> {
                     { tab_bar(session, &[(Pane::Lesson, "book", t!("lesson")), (Pane::Code, "client", t!("code")), (Pane::Stage, "cluster", t!("stage"))]) }
                 }
                 <div class="move-bar" role="group" aria-label={t!("moves")}>
-                    { dials.map(|load| draw_dials(load, Callback::from(move |label| acting.act(label)))) }
+                    { dials.map(|load| draw_dials(load, session.callback(Session::act))) }
                     <>{ self.time_buttons() }</>
                     <>{ self.move_buttons() }</>
                 </div>

@@ -7,21 +7,21 @@ use quorum_scene::{
     search_job::{FoundViolation, SearchJob, SearchProgress, SearchResult},
 };
 use web_sys::{HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
-use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_node_ref};
+use yew::{Html, Properties, classes, component, html, use_effect_with, use_node_ref};
 
 use crate::{
     t,
-    timed::run::{SearchState, Session},
+    timed::{
+        run::{SearchState, Session},
+        widgets::action_button,
+    },
     widgets::draw_icon,
 };
 
 /// The panel for the current search. Empty if there is none.
 pub fn search_status(session: &Session, scene: &Scene) -> Html {
     let search = &session.search;
-    let dismiss = {
-        let search = search.clone();
-        Callback::from(move |_| search.dismiss())
-    };
+    let dismiss = session.callback(|session, _| session.search.dismiss());
     let (body, state) = match &*search.state {
         SearchState::None => return Html::default(),
         SearchState::Running { job, progress, spent_ms, paused } => (
@@ -97,11 +97,8 @@ fn running_status(
     paused: bool,
 ) -> Html {
     let search = session.search.clone();
-    let toggle = {
-        let search = search.clone();
-        move |_| search.pause(!paused)
-    };
-    let cancel = move |_| search.dismiss();
+    let toggle = move |_| search.pause(!paused);
+    let cancel = session.callback(|session, ()| session.search.dismiss());
     let words = if paused {
         t!("search-paused")
     } else if progress.is_none() {
@@ -118,7 +115,7 @@ fn running_status(
                 <button class="btn small" data-action="pause-search" aria-pressed={paused.to_string()} disabled={progress.is_none()} onclick={toggle}>
                     { draw_icon(if paused { "play" } else { "pause" }) }{ if paused { t!("search-resume") } else { t!("search-pause") } }
                 </button>
-                <button class="btn small quiet" data-action="cancel-search" onclick={cancel}>{ t!("search-cancel") }</button>
+                { action_button("btn small quiet", "cancel-search", None, t!("search-cancel"), cancel) }
             </p>
         </>
     }
@@ -190,11 +187,7 @@ fn found_text(scene: &Scene, found: &FoundViolation) -> String {
 }
 
 fn found_run(session: &Session, found: &FoundViolation, is_goal: bool) -> Html {
-    let show = {
-        let (session, json) = (session.clone(), serde_json::to_string(&found.recording).unwrap_or_default());
-        let property = found.property.clone();
-        move |_| session.play_found(json.clone(), property.clone(), 0)
-    };
+    let show = session.callback(|session, ()| session.watch_found(Some(0)));
     let words = match (is_goal, found.shortest) {
         (true, _) => t!("ask-shortest", n = found.actions),
         (false, true) => t!("search-shortest", n = found.actions),
@@ -203,7 +196,7 @@ fn found_run(session: &Session, found: &FoundViolation, is_goal: bool) -> Html {
     html! {
         <>
             <p>{ words }</p>
-            <p class="line"><button class="btn primary small" data-action="show-found" onclick={show}>{ draw_icon("play") }{ t!("search-show") }</button></p>
+            <p class="line">{ action_button("btn primary small", "show-found", Some("play"), t!("search-show"), show) }</p>
         </>
     }
 }
@@ -211,20 +204,15 @@ fn found_run(session: &Session, found: &FoundViolation, is_goal: bool) -> Html {
 /// What the search has covered, and the faults that the property is supposed to tolerate.
 fn scope(session: &Session, scene: &Scene, job: &SearchJob) -> Html {
     // In a lesson, the guarantee would seem to be about the buggy variant.
-    let fault_models: Vec<&PropertyView> = scene
-        .properties
-        .iter()
-        .filter(|_| scene.lesson.is_none())
-        .filter(|property| job.property.as_ref().is_none_or(|id| *id == property.id))
-        .take(1)
-        .collect();
+    let is_searched = |property: &&PropertyView| job.property.as_ref().is_none_or(|id| *id == property.id);
+    let property = scene.properties.iter().find(is_searched).filter(|_| scene.lesson.is_none());
     let paragraph =
         |sentences: &Vec<Text>| html! { <p class="d">{ sentences.iter().map(say).collect::<Vec<_>>().join(" ") }</p> };
     let paragraphs: Html = session.search.notes.borrow().scope.iter().map(paragraph).collect();
     html! {
         <>
             { paragraphs }
-            { for fault_models.iter().map(|property| html! { <p class="d">{ t!("promised-under", promise = property.fault_model.clone()) }</p> }) }
+            if let Some(property) = property { <p class="d">{ t!("promised-under", promise = property.fault_model.clone()) }</p> }
         </>
     }
 }

@@ -3,11 +3,10 @@
 use std::rc::Rc;
 
 use quorum_kernel::Text;
-use quorum_scene::{Caption, Scene, i18n::say};
+use quorum_scene::{Caption, Scene, i18n::say, stage_words::with_node_names};
 use yew::{Callback, Html, Properties, component, html, use_mut_ref};
 
 use crate::{files::pressed_button, t};
-use quorum_scene::stage_words::with_node_names;
 
 /// The shortest wait that the caption mentions, in microseconds of virtual time.
 const WAIT_US_MIN: u64 = 40_000;

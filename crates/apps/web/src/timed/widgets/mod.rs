@@ -1,11 +1,13 @@
 //! The small parts that only runs with a clock use.
 
+mod button;
 mod caption;
 mod dialogs;
 mod load;
 mod seed;
 mod source;
 
+pub use button::{action_button, focus_on};
 pub use caption::{StoryCaption, draw_headline, headline};
 pub use dialogs::{help_dialog, keys_dialog};
 pub use load::{draw_dials, draw_trends};

@@ -1,8 +1,9 @@
 //! The seed of the run: the reader can see it, type another one, or draw a new one.
 
-use web_sys::{HtmlElement, HtmlInputElement, KeyboardEvent};
+use web_sys::{HtmlInputElement, KeyboardEvent, MouseEvent};
 use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_effect_with, use_node_ref, use_state_eq};
 
+use super::focus_on;
 use crate::{t, widgets::draw_icon};
 
 #[derive(Properties, PartialEq)]
@@ -35,9 +36,7 @@ pub fn SeedButton(props: &SeedButtonProps) -> Html {
         Callback::from(move |()| {
             open.set(false);
             wrong.set(false);
-            if let Some(button) = button.cast::<HtmlElement>() {
-                let _unfocused = button.focus();
-            }
+            focus_on(&button);
         })
     };
     let reset = {
@@ -72,6 +71,9 @@ pub fn SeedButton(props: &SeedButtonProps) -> Html {
         move |_| open.set(!*open)
     };
     let same = props.seed.clone();
+    let restart = |action: &'static str, icon: &str, words: String, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" class="btn small" data-action={action} {onclick}>{ draw_icon(icon) }{ words }</button> }
+    };
     html! {
         <div class="seed" onkeydown={escape}>
             <button ref={button} class="btn small" data-action="seed" aria-haspopup="dialog" aria-expanded={open.to_string()}
@@ -89,12 +91,8 @@ pub fn SeedButton(props: &SeedButtonProps) -> Html {
                     </div>
                     if *wrong { <p class="lost-ink" role="alert">{ t!("seed-wrong") }</p> }
                     <div class="line">
-                        <button type="button" class="btn small" data-action="seed-again" onclick={reset.reform(move |_| same.clone())}>
-                            { draw_icon("seed") }{ t!("seed-again") }
-                        </button>
-                        <button type="button" class="btn small" data-action="seed-new" onclick={reset.reform(|_| draw_seed())}>
-                            { draw_icon("dice") }{ t!("seed-new") }
-                        </button>
+                        { restart("seed-again", "seed", t!("seed-again"), reset.reform(move |_| same.clone())) }
+                        { restart("seed-new", "dice", t!("seed-new"), reset.reform(|_| draw_seed())) }
                     </div>
                 </form>
             }

@@ -10,7 +10,10 @@ use yew::{Callback, Html, classes, html};
 use crate::{
     board::seat::{Fault, Seat},
     t,
-    timed::{board::PlacedMove, run::is_cut},
+    timed::{
+        board::PlacedMove,
+        run::{controls::node_of, is_cut, selection::Selection},
+    },
     widgets::{draw_icon, event_icon},
 };
 
@@ -20,14 +23,14 @@ pub struct Cast<'a> {
     /// The nodes that the reader can choose.
     pub choices: &'a [NodeId],
     pub moves: &'a [PlacedMove],
-    pub on_choose: &'a Callback<NodeId>,
+    pub on_select: &'a Callback<Selection>,
     pub drawn: RefCell<Vec<NodeId>>,
 }
 
 impl Cast<'_> {
     /// A node with a few words below its name. A fault takes their place.
     pub fn actor(&self, id: NodeId, status: Option<&Text>) -> Html {
-        let Some(node) = self.scene.nodes.iter().find(|node| node.id == id) else { return Html::default() };
+        let Some(node) = node_of(self.scene, id) else { return Html::default() };
         self.drawn.borrow_mut().push(id);
         let (fault, words) = match node.status {
             NodeStatus::Down => (Some(Fault::Down), Some(t!("stage-down"))),
@@ -40,7 +43,7 @@ impl Cast<'_> {
         });
         let mut stakes = self.scene.lesson.iter().flat_map(|lesson| &lesson.stakes);
         let is_hurt = stakes.any(|stake| stake.is_broken && stake.owner.is_none_or(|owner| owner == id));
-        let tap = html! { <button class="tap" aria-label={t!("screen-choose-node", node = id)} onclick={self.on_choose.reform(move |_| id)} /> };
+        let tap = html! { <button class="tap" aria-label={t!("screen-choose-node", node = id)} onclick={self.on_select.reform(move |_| Selection::Node(id))} /> };
         let seat = Seat {
             mood: if is_hurt { Mood::Hurt } else { Mood::Calm },
             fault,

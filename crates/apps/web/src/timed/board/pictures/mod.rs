@@ -8,14 +8,12 @@ mod flow;
 mod item;
 mod spans;
 
-use std::rc::Rc;
-
-use quorum_kernel::{NodeId, inspect::Picture};
-use quorum_scene::{PictureView, Scene, i18n::say};
-use yew::{Callback, Html, Properties, component, html, use_context, use_node_ref};
+use quorum_kernel::inspect::Picture;
+use quorum_scene::{PictureView, i18n::say};
+use yew::{Callback, Html, component, html, use_context, use_node_ref};
 
 use self::actor::Cast;
-use super::PlacedMove;
+use super::FloorProps;
 use crate::{
     timed::run::{
         Deferred, Painters,
@@ -31,31 +29,16 @@ pub fn has_own_drawing(picture: &Picture) -> bool {
     matches!(picture, Picture::Clocks(_) | Picture::Flow(_) | Picture::Spans(_))
 }
 
-#[derive(Clone, Properties, PartialEq)]
-pub struct PictureStageProps {
-    /// A scene whose open view is a picture.
-    pub scene: Rc<Scene>,
-    #[prop_or_default]
-    pub on_choose: Callback<NodeId>,
-    /// The nodes that the reader can choose.
-    #[prop_or_default]
-    pub choices: Vec<NodeId>,
-    #[prop_or_default]
-    pub moves: Vec<PlacedMove>,
-}
-
-#[component]
-pub fn PictureStage(props: &PictureStageProps) -> Html {
-    crate::platform::use_translation();
+/// Draws a board whose scene has a picture as its open view.
+pub fn picture_stage(floor: FloorProps) -> Html {
     // In real time, every frame has a new scene. Reading it and drawing its picture then take turns.
-    let turn = is_real_time(&props.scene).then_some(Turn::Next);
-    let props = props.clone();
-    let draw = Callback::from(move |()| html! { <StyledPicture ..props.clone() /> });
+    let turn = is_real_time(&floor.scene).then_some(Turn::Next);
+    let draw = Callback::from(move |()| html! { <StyledPicture ..floor.clone() /> });
     html! { <div class="canvas"><Styled file="pictures.css"><Deferred {turn} {draw} /></Styled></div> }
 }
 
 #[component]
-fn StyledPicture(PictureStageProps { scene, on_choose, choices, moves }: &PictureStageProps) -> Html {
+fn StyledPicture(FloorProps { scene, on_select, choices, moves, .. }: &FloorProps) -> Html {
     crate::platform::use_translation();
     let (figure, drawn_us) = (use_node_ref(), scene.clock.now_us as f64);
     let mut painters = Painters::at(use_context::<Frames>().map_or(drawn_us, |frames| frames.now()));
@@ -64,7 +47,7 @@ fn StyledPicture(PictureStageProps { scene, on_choose, choices, moves }: &Pictur
     painters.add(move |now| set(&painted, "style", &format!("--passed:{:.1}", (now - drawn_us) / 1_000.0)));
     use_painters(painters);
     let Some((view, PictureView { picture, .. })) = picture_of(scene) else { return Html::default() };
-    let cast = Cast { scene, choices, moves, on_choose, drawn: Default::default() };
+    let cast = Cast { scene, choices, moves, on_select, drawn: Default::default() };
     let content = match picture {
         Picture::Clocks(all) => clocks::draw(&cast, all, drawn_us / 1_000.0),
         Picture::Flow(all) => flow::draw(&cast, all, drawn_us / 1_000.0),

@@ -6,6 +6,7 @@ use yew::{Html, html};
 
 use crate::{
     t,
+    timed::run::controls::node_of,
     widgets::{draw_icon, role_icon, tone_class},
 };
 
@@ -25,7 +26,7 @@ pub fn board(scene: &Scene, board: &Board) -> Html {
 }
 
 fn row(scene: &Scene, row: &BoardRow) -> Html {
-    let node = scene.nodes.iter().find(|node| node.id == row.node);
+    let node = node_of(scene, row.node);
     let down = node.is_some_and(|node| node.status == NodeStatus::Down);
     let tone = node.filter(|_| !down).map_or("tone-down", |node| tone_class(node.tone));
     html! {

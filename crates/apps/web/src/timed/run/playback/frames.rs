@@ -7,7 +7,7 @@ use std::{
 };
 
 use gloo::render::{AnimationFrame, request_animation_frame};
-use litemap::LiteMap;
+use yew::Callback;
 
 use super::{Due, ViewClock};
 
@@ -27,14 +27,14 @@ pub enum Turn {
 }
 
 /// The loop and its clock, provided as a Yew context. Cheap to clone. Two are equal if they are the same loop.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub struct Frames(Rc<Inner>);
 
+#[derive(Default)]
 struct Inner {
     clock: RefCell<ViewClock>,
-    painters: RefCell<LiteMap<u32, Painter>>,
-    next_key: Cell<u32>,
-    on_due: RefCell<Rc<dyn Fn(Due)>>,
+    painters: RefCell<Vec<Painter>>,
+    on_due: RefCell<Callback<Due>>,
     /// The requested frame. Dropping it would cancel it.
     frame: RefCell<Option<AnimationFrame>>,
     /// The timestamp of the previous frame, if time was moving then.
@@ -53,27 +53,12 @@ impl PartialEq for Frames {
 /// Keeps a painter in the loop until it's dropped.
 pub struct Subscription {
     frames: Frames,
-    key: u32,
+    painter: Painter,
 }
 
 impl Drop for Subscription {
     fn drop(&mut self) {
-        self.frames.0.painters.borrow_mut().remove(&self.key);
-    }
-}
-
-impl Default for Frames {
-    fn default() -> Self {
-        Self(Rc::new(Inner {
-            clock: RefCell::default(),
-            painters: RefCell::default(),
-            next_key: Cell::new(0),
-            on_due: RefCell::new(Rc::new(|_| {})),
-            frame: RefCell::new(None),
-            last_ms: Cell::new(None),
-            tasks: RefCell::default(),
-            busy_frames: Cell::new(0),
-        }))
+        self.frames.0.painters.borrow_mut().retain(|other| !Rc::ptr_eq(other, &self.painter));
     }
 }
 
@@ -83,14 +68,13 @@ impl Frames {
         paint(self.now());
         // Time stands still in many frames: during a story's rests, and while the clock waits for a scene.
         let painted_us = Cell::new(self.now());
-        let paint = move |now| {
+        let painter: Painter = Rc::new(move |now| {
             if painted_us.replace(now) != now {
                 paint(now);
             }
-        };
-        let key = self.0.next_key.replace(self.0.next_key.get() + 1);
-        self.0.painters.borrow_mut().insert(key, Rc::new(paint));
-        Subscription { frames: self.clone(), key }
+        });
+        self.0.painters.borrow_mut().push(painter.clone());
+        Subscription { frames: self.clone(), painter }
     }
 
     /// View time in virtual microseconds.
@@ -104,7 +88,7 @@ impl Frames {
 
     /// Sets the function to call when the engine has to be asked for something. Replaces the previous one.
     pub fn on_due(&self, tell: impl Fn(Due) + 'static) {
-        *self.0.on_due.borrow_mut() = Rc::new(tell);
+        *self.0.on_due.borrow_mut() = Callback::from(tell);
     }
 
     /// Runs a task in a later frame that has neither a new scene nor another task.
@@ -115,6 +99,10 @@ impl Frames {
             Turn::Idle => tasks.push_back((turn, Box::new(task))),
         }
         self.request();
+    }
+
+    pub fn stop(&self) {
+        self.with_clock(ViewClock::stop);
     }
 
     /// Changes the clock, and requests a frame.
@@ -148,7 +136,7 @@ impl Frames {
         }
         if let Some(due) = due {
             let tell = self.0.on_due.borrow().clone();
-            tell(due);
+            tell.emit(due);
         }
         if is_reserved || !self.0.clock.borrow().expects_scene() {
             self.run_task();
@@ -176,7 +164,7 @@ impl Frames {
     fn paint(&self) {
         let now = self.now();
         // A painter can subscribe or drop others, so the list must not be borrowed while they paint.
-        let painters: Vec<Painter> = self.0.painters.borrow().values().cloned().collect();
+        let painters = self.0.painters.borrow().clone();
         for paint in painters {
             paint(now);
         }

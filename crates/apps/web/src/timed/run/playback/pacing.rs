@@ -8,7 +8,7 @@ use quorum_scene::{
 use super::clock::Tempo;
 use crate::{
     platform::typography::word_count,
-    timed::run::controls::{MESSAGE_VERBS, can_move, holds_letter_next, is_routine, lost_request, puzzle_of},
+    timed::run::controls::{MESSAGE_VERBS, can_move, holds_letter_next, is_routine, lost_request, puzzle_of, task_of},
 };
 
 // All times are real milliseconds at the default speed.
@@ -301,7 +301,7 @@ fn reading_ms(caption: &Caption) -> f64 {
 /// Whether the scene shows an answer that's being tried.
 fn tries_answer(scene: &Scene) -> bool {
     matches!(
-        scene.lesson.as_ref().map(|lesson| &lesson.task),
+        task_of(scene),
         Some(TaskView::Fix { chosen: Some((_, FixStatus::Replaying)), .. } | TaskView::Turn { running: true, .. })
     )
 }

@@ -30,7 +30,7 @@ pub struct CommandQueue {
     waiting: RefCell<VecDeque<QueuedCommand>>,
     busy: Cell<bool>,
     go_pending: Cell<bool>,
-    pacing: RefCell<Pacing>,
+    pub pacing: RefCell<Pacing>,
 }
 
 /// A command, and who gets the answer.
@@ -63,31 +63,6 @@ impl CommandQueue {
     /// Whether a lesson's button was pressed and the engine hasn't answered yet. A double click must only count once.
     pub fn is_go_pending(&self) -> bool {
         self.go_pending.get()
-    }
-
-    /// Makes Play stop at this event of the open run.
-    pub fn stop_at(&self, event: u32) {
-        self.pacing.borrow_mut().last_event = Some(event);
-    }
-
-    /// Makes Play stop at the next news, or else at the event `limit`.
-    pub fn stop_at_next_beat(&self, on: bool, limit: Option<u32>) {
-        let mut pacing = self.pacing.borrow_mut();
-        (pacing.one_beat, pacing.beat_limit) = (on, limit);
-    }
-
-    pub fn set_notes(&self, lengths: Vec<(String, usize)>) {
-        self.pacing.borrow_mut().note_lengths = lengths;
-    }
-
-    /// Whether the reader has gone back since the step was completed.
-    pub fn is_before_result(&self) -> bool {
-        self.pacing.borrow().is_before_result()
-    }
-
-    /// Whether time should continue by itself after the last scene.
-    pub fn continues(&self) -> bool {
-        self.pacing.borrow().continues
     }
 
     pub fn ask(self: &Rc<Self>, queued: QueuedCommand) {
@@ -157,7 +132,7 @@ impl CommandQueue {
             Err(problem) => {
                 // Otherwise, the clock's next scene would replace the error before anyone has read it.
                 self.drop_clock_commands();
-                self.frames.with_clock(|clock| clock.stop());
+                self.frames.stop();
                 self.dispatch.dispatch(AppAction::Failed(problem));
             }
         }
@@ -173,18 +148,21 @@ impl CommandQueue {
 
     fn show_scene(&self, scene: Scene) {
         // If the clock has queued a command while it runs, that was meant for an older scene. It will ask again.
-        if self.frames.with_clock(|clock| clock.is_moving()) {
+        if self.frames.is_moving() {
             self.drop_clock_commands();
         }
-        self.frames.with_clock(|clock| clock.arrive(scene.clock.now_us, scene.clock.next_us));
-        self.frames.with_clock(|clock| clock.tempo = tempo(&scene));
+        let is_story = self.frames.with_clock(|clock| {
+            clock.arrive(scene.clock.now_us, scene.clock.next_us);
+            clock.tempo = tempo(&scene);
+            clock.tells_story()
+        });
         // This is decided before the page is redrawn. At a high speed, the run would already be further by then.
-        let pace = self.pacing.borrow_mut().after(&scene, self.frames.with_clock(|clock| clock.tells_story()));
+        let pace = self.pacing.borrow_mut().after(&scene, is_story);
         self.dispatch.dispatch(AppAction::Arrived(Rc::new(scene)));
         match pace {
             Pace::Rest { ms } => self.frames.with_clock(|clock| clock.rest(ms)),
             Pace::Stop(_) => {
-                self.frames.with_clock(|clock| clock.stop());
+                self.frames.stop();
                 self.dispatch.dispatch(AppAction::Play(false));
             }
         }

@@ -1,12 +1,12 @@
 //! Opens and closes what the drawer shows about a session's run.
 
 use quorum_kernel::NodeId;
-use quorum_scene::{Answer, Command, Reply};
-use yew::{hook, use_effect_with};
+use quorum_scene::{Command, Reply};
+use yew::hook;
 
-use super::Session;
+use super::{Session, use_command};
 use crate::timed::run::{
-    playback::Recipient,
+    controls::has_answer,
     state::{AppAction, Tab},
 };
 
@@ -34,8 +34,7 @@ impl Session {
     pub fn show_node(&self, node: NodeId) {
         self.sync_cursor();
         let dispatch = self.state.dispatcher();
-        let show = Box::new(move || dispatch.dispatch(AppAction::Tab(Tab::State)));
-        self.queue.ask((Command::Inspect { node: Some(node) }, Recipient::PageThen(show)));
+        self.ask_then(Command::Inspect { node: Some(node) }, move || dispatch.dispatch(AppAction::Tab(Tab::State)));
     }
 
     /// Pauses, then sends a question about the run at the moment that the page shows.
@@ -52,7 +51,7 @@ impl Session {
 
     /// Closes the answer to a question about the run, if one is open.
     pub fn dismiss_explanation(&self) {
-        if self.scene().is_some_and(|scene| scene.why.is_some() || scene.without.is_some()) {
+        if self.scene().as_deref().is_some_and(has_answer) {
             self.ask(Command::DismissExplanation);
         }
     }
@@ -60,26 +59,17 @@ impl Session {
     /// Writes the current branch as a log for ShiViz. The callback gets its text.
     pub fn log(&self, callback: impl FnOnce(String) + 'static) {
         let dispatch = self.state.dispatcher();
-        let callback = move |answer: Answer| match answer {
+        self.ask_aside(Command::Log, move |answer| match answer {
             Ok(Reply::Log(text)) => callback(text),
             Ok(_) => unreachable!("a log was asked for"),
             Err(problem) => dispatch.dispatch(AppAction::Failed(problem)),
-        };
-        self.queue.ask((Command::Log, Recipient::Caller(Box::new(callback))));
+        });
     }
 }
 
 /// Inspects the first node once the inspector is shown, so that it isn't empty.
 #[hook]
 pub fn use_inspected_node(session: &Session) {
-    let first = session
-        .scene()
-        .filter(|scene| scene.inspector.is_none() && session.state.shows_details())
-        .and_then(|scene| Some(scene.nodes.first()?.id));
-    let session = session.clone();
-    use_effect_with(first, move |first| {
-        if let Some(node) = *first {
-            session.ask(Command::Inspect { node: Some(node) });
-        }
-    });
+    let scene = session.scene().filter(|scene| scene.inspector.is_none() && session.state.shows_details());
+    use_command(session, scene.and_then(|scene| Some(Command::Inspect { node: Some(scene.nodes.first()?.id) })));
 }

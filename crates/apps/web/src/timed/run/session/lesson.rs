@@ -1,14 +1,11 @@
 //! What a session does for a lesson: its steps, its moves, and a lecture's main button.
 
 use quorum_lesson::Attempt;
-use quorum_scene::{Answer, Command, FixStatus, Reply, TaskView};
+use quorum_scene::{Command, FixStatus, Reply, TaskView};
 use yew::{hook, use_effect_with};
 
 use super::Session;
-use crate::timed::run::{
-    controls::{is_fixing, is_turn},
-    playback::Recipient,
-};
+use crate::timed::run::controls::task_of;
 
 impl Session {
     /// The ID of the lesson's open step.
@@ -19,15 +16,14 @@ impl Session {
 
     /// Handles a command from a lesson's screen. The step's own button also starts time.
     pub fn lesson_command(&self, command: Command) {
+        let task = self.state.scene.as_deref().and_then(task_of);
         match command {
+            Command::Go if self.queue.is_go_pending() => {}
             Command::Go => {
-                if self.queue.is_go_pending() {
-                    return;
-                }
                 self.ask_here(Command::Go);
                 self.run(true);
             }
-            Command::Choose { .. } if self.state.scene.as_deref().is_some_and(|it| is_fixing(it) || is_turn(it)) => {
+            Command::Choose { .. } if matches!(task, Some(TaskView::Fix { .. } | TaskView::Turn { .. })) => {
                 self.search.dismiss();
                 self.jump(Command::Manual { on: false });
                 self.ask_and_continue(command);
@@ -67,32 +63,30 @@ impl Session {
     /// Sends a command, and starts time if the lesson continues by itself after it.
     fn ask_and_continue(&self, command: Command) {
         let session = self.clone();
-        let then = move || {
-            if session.queue.continues() {
+        self.ask_then(command, move || {
+            if session.queue.pacing.borrow().continues {
                 session.run(true);
             }
-        };
-        self.queue.ask((command, Recipient::PageThen(Box::new(then))));
+        });
     }
 
     /// Passes the learner's run in the open step to the callback, or `None` if it can't be handed in.
     pub fn attempt(&self, callback: impl FnOnce(Option<Attempt>) + 'static) {
-        let callback = move |answer: Answer| {
+        self.ask_aside(Command::Attempt, move |answer| {
             if let Ok(Reply::Attempt(attempt)) = answer {
                 callback(attempt);
             }
-        };
-        self.queue.ask((Command::Attempt, Recipient::Caller(Box::new(callback))));
+        });
     }
 
     /// Tells Play the IDs of the open step's notes, each with its number of words.
     pub fn set_notes(&self, lengths: Vec<(String, usize)>) {
-        self.queue.set_notes(lengths);
+        self.queue.pacing.borrow_mut().note_lengths = lengths;
     }
 
     /// Whether the cursor is before the event that finished the open step.
     pub fn is_before_result(&self) -> bool {
-        self.queue.is_before_result()
+        self.queue.pacing.borrow().is_before_result()
     }
 
     /// Moves a lecture on: gives the answer or starts the solution, and plays until the next caption.
@@ -120,26 +114,24 @@ impl Session {
             _ if scene.clock.next_us.is_none() => return self.skip_steps(1),
             _ => self.run(true),
         }
-        self.queue.stop_at_next_beat(true, None);
+        self.stop_at_next_beat(true, None);
     }
 
     /// Opens a step, and plays its solution up to an event. The page only shows the result.
     pub fn demonstrate_until(&self, step: u32, event: u32) {
-        for command in [Command::StartAt { index: step }, Command::Demonstrate] {
-            self.queue.ask((command, Recipient::Caller(Box::new(drop))));
-        }
+        self.ask_aside(Command::StartAt { index: step }, drop);
+        self.ask_aside(Command::Demonstrate, drop);
         self.forward_until(event);
     }
 
     fn forward_until(&self, event: u32) {
         let session = self.clone();
-        let go_on = move |answer: Answer| match answer {
+        self.ask_aside(Command::Forward, move |answer| match answer {
             Ok(Reply::Scene(scene)) if scene.clock.event < event && scene.clock.next_us.is_some() => {
                 session.forward_until(event);
             }
             _ => session.jump(Command::Seek { event }),
-        };
-        self.queue.ask((Command::Forward, Recipient::Caller(Box::new(go_on))));
+        });
     }
 }
 
@@ -151,9 +143,5 @@ pub(super) fn use_requested_mode(session: &Session) {
         Some((lesson.id.clone(), lesson.step, lesson.manual?))
     });
     let session = session.clone();
-    use_effect_with(asked, move |asked| {
-        if let Some((_, _, on)) = asked {
-            session.set_manual(*on);
-        }
-    });
+    use_effect_with(asked, move |asked| asked.iter().for_each(|(.., on)| session.set_manual(*on)));
 }

@@ -10,8 +10,8 @@ use std::rc::Rc;
 
 use futures_channel::oneshot;
 use quorum_kernel::Text;
-use quorum_scene::{Command, Reply, Scenario, Scene};
-use yew::{Callback, UseReducerHandle, hook, use_effect_with, use_memo, use_reducer};
+use quorum_scene::{Answer, Command, Reply, Scenario, Scene};
+use yew::{Callback, Properties, UseReducerHandle, hook, use_effect_with, use_memo, use_reducer};
 
 pub use self::details::use_inspected_node;
 use self::{lesson::use_requested_mode, search::use_search_of_step};
@@ -19,7 +19,7 @@ use super::{
     SearchHandle,
     playback::{CommandQueue, Due, Frames, Recipient},
     selection::Selection,
-    state::{AppAction, AppState},
+    state::{AppAction, AppState, Dialog},
     use_search,
 };
 
@@ -33,6 +33,14 @@ pub struct Session {
     /// The search for violations, if there is one.
     pub search: SearchHandle,
     queue: Rc<CommandQueue>,
+}
+
+/// The properties of a component that shows a run.
+#[derive(Properties, PartialEq)]
+pub struct RunProps {
+    pub session: Session,
+    /// The world at the cursor.
+    pub scene: Rc<Scene>,
 }
 
 impl Session {
@@ -52,26 +60,39 @@ impl Session {
         self.ask(command);
     }
 
+    /// Sends a command. The page shows the answer, and if the command has worked, `then` runs.
+    fn ask_then(&self, command: Command, then: impl FnOnce() + 'static) {
+        self.queue.ask((command, Recipient::PageThen(Box::new(then))));
+    }
+
+    /// Sends a command. Only the callback gets the answer.
+    fn ask_aside(&self, command: Command, callback: impl FnOnce(Answer) + 'static) {
+        self.queue.ask((command, Recipient::Caller(Box::new(callback))));
+    }
+
+    /// Sends a command, and returns its answer without showing it.
+    fn answer(&self, command: Command) -> oneshot::Receiver<Answer> {
+        let (sender, answer) = oneshot::channel();
+        self.ask_aside(command, move |answer| drop(sender.send(answer)));
+        answer
+    }
+
     /// Sends a command, and returns its scene without showing it.
     pub async fn peek(&self, command: Command) -> Option<Scene> {
-        let (sender, answer) = oneshot::channel();
-        self.queue.ask((command, Recipient::Caller(Box::new(move |answer| drop(sender.send(answer))))));
-        answer.await.ok()?.ok()?.into_scene()
+        self.answer(command).await.ok()?.ok()?.into_scene()
     }
 
     /// Sends a command, and waits until the page has its answer.
     pub async fn show(&self, command: Command) {
         let (sender, shown) = oneshot::channel();
-        self.queue.ask((command, Recipient::PageThen(Box::new(move || sender.send(()).unwrap_or(())))));
+        self.ask_then(command, move || sender.send(()).unwrap_or(()));
         let _refused = shown.await;
     }
 
     /// Returns the run up to the moment that the page shows, as a recording in JSON.
     pub async fn save(&self) -> Result<String, Text> {
         self.sync_cursor();
-        let (sender, answer) = oneshot::channel();
-        self.queue.ask((Command::Save, Recipient::Caller(Box::new(move |answer| drop(sender.send(answer))))));
-        match answer.await {
+        match self.answer(Command::Save).await {
             Ok(Ok(Reply::Recording(json))) => Ok(json),
             Ok(Err(problem)) => Err(problem.text),
             _ => unreachable!("a save is answered with a recording"),
@@ -83,14 +104,13 @@ impl Session {
         self.halt();
         let replaces = self.scene().is_some_and(|scene| scene.clock.events > 0);
         let session = self.clone();
-        let then = move || {
+        self.ask_then(Command::Open(Box::new(scenario)), move || {
             // The result of a search in the old cluster says nothing about the new one.
             session.search.dismiss();
             session.state.dispatch(AppAction::Replaced(replaces));
             session.state.dispatch(AppAction::Details(false));
             session.run(true);
-        };
-        self.queue.ask((Command::Open(Box::new(scenario)), Recipient::PageThen(Box::new(then))));
+        });
     }
 
     /// Repeats the reader's moves with these buggy variants.
@@ -108,7 +128,7 @@ impl Session {
     /// Performs a manual action at the moment that the page shows. If time is running, it keeps running.
     pub fn act(&self, label: String) {
         if !self.state.playing {
-            self.frames.with_clock(|clock| clock.stop());
+            self.frames.stop();
         }
         self.ask_here(Command::Act { label });
         if matches!(self.state.selected, Some(Selection::Message(_))) {
@@ -116,10 +136,22 @@ impl Session {
         }
     }
 
-    /// A callback that performs the action with a label.
-    pub fn on_action(&self) -> Callback<String> {
+    /// A callback that does something with this session.
+    pub fn callback<T: 'static>(&self, run: fn(&Self, T)) -> Callback<T> {
         let session = self.clone();
-        Callback::from(move |label| session.act(label))
+        Callback::from(move |value| run(&session, value))
+    }
+
+    /// A callback that changes the state of the page.
+    pub fn dispatching(&self, action: AppAction) -> Callback<()> {
+        let dispatch = self.state.dispatcher();
+        Callback::from(move |()| dispatch.dispatch(action.clone()))
+    }
+
+    /// A callback that pauses time and opens a dialog, or closes the open one.
+    pub fn opening(&self, dialog: Option<Dialog>) -> Callback<()> {
+        let session = self.clone();
+        self.dispatching(AppAction::Open(dialog)).reform(move |()| session.play(false))
     }
 
     /// Selects something and pauses time, because it's hard to click on things that move. `None` clears the selection.
@@ -170,6 +202,13 @@ pub fn use_session(opening: Option<Rc<Command>>) -> Session {
     use_search_of_step(&session);
     use_requested_mode(&session);
     let frames = session.frames.clone();
-    use_effect_with((), move |()| move || frames.with_clock(|clock| clock.stop()));
+    use_effect_with((), move |()| move || frames.stop());
     session
+}
+
+/// Sends a command to the engine whenever it's another one than in the last render.
+#[hook]
+pub fn use_command(session: &Session, command: Option<Command>) {
+    let session = session.clone();
+    use_effect_with(command, move |command| command.iter().for_each(|command| session.ask(command.clone())));
 }

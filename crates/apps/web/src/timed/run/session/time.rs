@@ -7,7 +7,7 @@ use crate::{
     platform::browser::matches_media,
     timed::run::{
         controls::is_real_time,
-        playback::{Clip, Recipient},
+        playback::Clip,
         state::{AppAction, Pane},
     },
 };
@@ -34,23 +34,25 @@ impl Session {
     /// Starts or pauses time, even in manual mode. The run pauses at the moment that the page shows, which can be
     /// between two events.
     pub(super) fn run(&self, playing: bool) {
-        self.queue.stop_at_next_beat(false, None);
+        self.stop_at_next_beat(false, None);
         if playing {
             self.frames.with_clock(|clock| clock.run(self.state.speed));
         } else {
-            self.pause();
+            self.frames.stop();
+            self.sync_cursor();
         }
         self.state.dispatch(AppAction::Play(playing));
     }
 
-    fn pause(&self) {
-        self.frames.with_clock(|clock| clock.stop());
-        self.sync_cursor();
+    /// Makes Play stop at the next news, or else at the event `limit`.
+    pub(super) fn stop_at_next_beat(&self, on: bool, limit: Option<u32>) {
+        let mut pacing = self.queue.pacing.borrow_mut();
+        (pacing.one_beat, pacing.beat_limit) = (on, limit);
     }
 
     /// Stops time without moving the engine's cursor.
     pub(super) fn halt(&self) {
-        self.frames.with_clock(|clock| clock.stop());
+        self.frames.stop();
         self.state.dispatch(AppAction::Play(false));
     }
 
@@ -76,7 +78,7 @@ impl Session {
         let ms = if matches_media("(prefers-reduced-motion: reduce)") { 0.0 } else { STEP_MS };
         let at_once = self.frames.with_clock(|clock| clock.is_gliding() || !clock.glide(ms));
         if at_once {
-            self.frames.with_clock(|clock| clock.stop());
+            self.frames.stop();
             self.ask(Command::Forward);
         }
     }
@@ -88,7 +90,7 @@ impl Session {
             Some(scene) if !self.is_manual() && !is_real_time(scene) => {
                 self.run(true);
                 let limit = (scene.clock.event + STEP_EVENTS_MAX).min(last_event.unwrap_or(u32::MAX));
-                self.queue.stop_at_next_beat(true, Some(limit));
+                self.stop_at_next_beat(true, Some(limit));
             }
             _ => self.forward(),
         }
@@ -103,12 +105,11 @@ impl Session {
     /// Plays a part of the open run, and stops at its end.
     pub fn play_clip(&self, Clip { from, to }: Clip) {
         let session = self.clone();
-        let then = move || {
-            session.queue.stop_at(to);
+        self.ask_then(Command::Seek { event: from }, move || {
+            session.queue.pacing.borrow_mut().last_event = Some(to);
             session.state.dispatch(AppAction::Show(Pane::Stage));
             session.run(to > from);
-        };
-        self.queue.ask((Command::Seek { event: from }, Recipient::PageThen(Box::new(then))));
+        });
     }
 
     /// Whether manual mode is on, in which the reader chooses each event.

@@ -1,6 +1,6 @@
 //! What the mouse, a finger and the keyboard do in the diagram.
 
-use quorum_scene::{Command, SpaceTime, ViewBody};
+use quorum_scene::Command;
 use web_sys::{Element, KeyboardEvent, MouseEvent, PointerEvent};
 use yew::{Callback, NodeRef, UseStateHandle};
 
@@ -22,6 +22,8 @@ pub struct Controls {
     /// The event that the reader points at.
     pub pointed: UseStateHandle<Option<MarkedEvent>>,
     pub view: View,
+    /// The ID of the branch below the current one.
+    pub compared: Option<u32>,
     /// The drawing, and where it begins in the whole diagram.
     pub sheet: (NodeRef, f64),
 }
@@ -93,20 +95,11 @@ impl Controls {
             (Side::Current, Some(event)) => self.session.jump(Command::Seek { event }),
             (Side::Current, None) => self.session.jump(Command::Advance { to_us: event.time_us }),
             (Side::Compared, number) => {
-                let scene = self.session.scene();
-                let compared = scene.as_ref().and_then(|scene| diagram(scene)?.options.compared);
-                if let (Some(id), Some(event)) = (compared, number) {
+                if let (Some(id), Some(event)) = (self.compared, number) {
                     self.session.jump(Command::Branch { id });
                     self.session.jump(Command::Seek { event });
                 }
             }
         }
-    }
-}
-
-fn diagram(scene: &quorum_scene::Scene) -> Option<&SpaceTime> {
-    match &scene.view.as_ref()?.body {
-        ViewBody::SpaceTime(diagram) => Some(diagram),
-        _ => None,
     }
 }

@@ -19,9 +19,7 @@ use std::{rc::Rc, sync::Arc};
 
 use quorum_scene::{Command, DiagramEvent, Scene, SpaceTime, i18n::say};
 use web_sys::{Element, MouseEvent};
-use yew::{
-    Callback, Html, NodeRef, Properties, component, hook, html, use_context, use_mut_ref, use_node_ref, use_state_eq,
-};
+use yew::{Callback, Html, NodeRef, Properties, component, html, use_context, use_mut_ref, use_node_ref, use_state_eq};
 
 use self::{
     causality::{Relation, Relations},
@@ -30,7 +28,7 @@ use self::{
     paper::Paper,
     picture::Picture,
     scroll::{use_scrolling, use_view},
-    tools::{Export, tools},
+    tools::tools,
 };
 use crate::{
     platform::{browser, use_size, use_width},
@@ -61,12 +59,9 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
     let width = use_width(&frame, 600.0);
     let pointed = use_state_eq(|| None);
     let view = use_view(&frame, diagram);
-    let on_options = {
-        let session = session.clone();
-        Callback::from(move |options| session.ask_here(Command::Diagram(options)))
-    };
+    let on_options = session.callback(|session, options| session.ask_here(Command::Diagram(options)));
     let (shows_cursor, on_scroll) = use_scrolling(&view, diagram, &scene.clock, &on_options);
-    let on_export = use_export(session, scene, &area);
+    let on_export = exporter(session, scene, &area);
     let on_zoom = {
         let view = view.clone();
         Callback::from(move |factor| view.zoom_by(factor, None))
@@ -100,7 +95,8 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
     let drawn = Picture { paper, scene, motion, pointed: pointed_at }.draw(&mut labels.borrow_mut(), &mut painters);
     use_painters(painters);
 
-    let controls = Controls { session: session.clone(), marks, pointed, view, sheet: (sheet.clone(), paper.left()) };
+    let (session, compared) = (session.clone(), diagram.options.compared);
+    let controls = Controls { session, marks, pointed, view, compared, sheet: (sheet.clone(), paper.left()) };
     let on_move = controls.on_move();
     let number = mark.and_then(|mark: Mark| mark.event.number);
     let led = related.as_ref().map(|(_, relations, _)| {
@@ -149,20 +145,16 @@ fn described(event: &DiagramEvent) -> String {
     }
 }
 
-/// Saves the diagram as a file.
-#[hook]
-fn use_export(session: &Session, scene: &Scene, area: &NodeRef) -> Callback<Export> {
+/// Saves the visible part of the diagram as `svg` or `png`, or the whole branch as a log for `shiviz`.
+fn exporter(session: &Session, scene: &Scene, area: &NodeRef) -> Callback<&'static str> {
     let name = format!("quorum-{}-{}", scene.protocol, scene.seed);
     let (session, area) = (session.clone(), area.clone());
-    Callback::from(move |kind| match kind {
-        Export::Svg | Export::Png => {
-            if let Some(area) = area.cast::<Element>() {
-                browser::save_diagram(&area, &name, kind == Export::Png);
-            }
-        }
-        Export::ShiViz => {
+    Callback::from(move |format| {
+        if format == "shiviz" {
             let name = format!("{name}.log");
             session.log(move |log| browser::save_text(&name, &log));
+        } else if let Some(area) = area.cast::<Element>() {
+            browser::save_diagram(&area, &name, format == "png");
         }
     })
 }

@@ -2,32 +2,22 @@
 
 use quorum_kernel::inspect::Look;
 use quorum_scene::{DiagramOptions, Scene, i18n::say};
-use web_sys::{Event, HtmlElement, HtmlSelectElement, KeyboardEvent};
+use web_sys::{Event, HtmlSelectElement, KeyboardEvent};
 use yew::{Callback, Html, Properties, TargetCast, component, html, use_node_ref, use_state_eq};
 
 use crate::{
     t,
+    timed::widgets::focus_on,
     widgets::{draw_glyph, draw_icon},
 };
 
-/// A file that the diagram can be saved as.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Export {
-    /// The visible part as a vector graphic.
-    Svg,
-    /// The visible part as a picture.
-    Png,
-    /// The whole branch as a log for ShiViz.
-    ShiViz,
-}
-
-/// The tools of a diagram.
+/// The tools of a diagram. `on_export` gets the format to save it in.
 pub fn tools(
     scene: &Scene,
     options: &DiagramOptions,
     on_options: &Callback<DiagramOptions>,
     on_zoom: &Callback<f64>,
-    on_export: &Callback<Export>,
+    on_export: &Callback<&'static str>,
 ) -> Html {
     let zoom = |action: &'static str, icon: &'static str, words: String, factor: f64| {
         html! {
@@ -35,8 +25,8 @@ pub fn tools(
                 onclick={on_zoom.reform(move |_| factor)}>{ icon }</button>
         }
     };
-    let export = |kind: Export, action: &'static str, words: String| {
-        html! { <button class="btn small quiet" data-export={action} onclick={on_export.reform(move |_| kind)}>{ words }</button> }
+    let export = |format: &'static str, words: String| {
+        html! { <button class="btn small quiet" data-export={format} onclick={on_export.reform(move |_| format)}>{ words }</button> }
     };
     html! {
         <div class="diagram-tools">
@@ -53,11 +43,11 @@ pub fn tools(
             <Panel name="export" icon="download" words={t!("diagram-export")}>
                 <p>{ t!("diagram-export-words") }</p>
                 <div class="line">
-                    { export(Export::Svg, "svg", t!("diagram-svg")) }
-                    { export(Export::Png, "png", t!("diagram-png")) }
+                    { export("svg", t!("diagram-svg")) }
+                    { export("png", t!("diagram-png")) }
                 </div>
                 <p>{ t!("diagram-shiviz-words") }</p>
-                <div class="line">{ export(Export::ShiViz, "shiviz", t!("diagram-shiviz")) }</div>
+                <div class="line">{ export("shiviz", t!("diagram-shiviz")) }</div>
             </Panel>
         </div>
     }
@@ -69,18 +59,10 @@ fn hidden_text(options: &DiagramOptions) -> Option<String> {
 
 fn kind_toggle(look: Look, words: String, options: &DiagramOptions, on_options: &Callback<DiagramOptions>) -> Html {
     let is_hidden = options.hidden.contains(&look);
-    let onclick = {
-        let options = options.clone();
-        on_options.reform(move |_| {
-            let mut options = DiagramOptions { around: None, ..options.clone() };
-            if is_hidden {
-                options.hidden.retain(|other| *other != look);
-            } else {
-                options.hidden.push(look);
-            }
-            options
-        })
-    };
+    let mut toggled = DiagramOptions { around: None, ..options.clone() };
+    toggled.hidden.retain(|other| *other != look);
+    toggled.hidden.extend((!is_hidden).then_some(look));
+    let onclick = on_options.reform(move |_| toggled.clone());
     html! {
         <button key={words.clone()} class="btn small" data-kind={words.clone()} aria-pressed={(!is_hidden).to_string()} {onclick}>
             { draw_glyph(look) }{ words }
@@ -140,7 +122,7 @@ fn Panel(props: &PanelProps) -> Html {
         let (open, button) = (open.clone(), button.clone());
         Callback::from(move |()| {
             open.set(false);
-            let _unfocused = button.cast::<HtmlElement>().map(|button| button.focus());
+            focus_on(&button);
         })
     };
     let on_escape = {
