@@ -1,5 +1,6 @@
 //! Questions that name a missing node or contradict themselves are refused, and no others.
 
+use quorum_kernel::Fault;
 use quorum_lesson::author::{Argument, Predicate};
 use quorum_protocols::{IDS, jobs};
 use quorum_scene::i18n::say;
@@ -9,7 +10,9 @@ use serde_json::{Value, json};
 use super::{MAIN_SYSTEMS, declared};
 
 fn objection(protocol: &str, condition: &Value) -> Option<String> {
-    jobs().objection(&declared(protocol, None).looking_for(condition)).as_ref().map(say)
+    let mut job = declared(protocol, None).looking_for(condition);
+    job.budget = job.budget.with(Fault::Crash, 9);
+    jobs().objection(&job).as_ref().map(say)
 }
 
 #[test]
@@ -34,7 +37,7 @@ fn a_goal_that_needs_more_crashes_than_it_allows_is_refused() {
     let down = |node: &str| json!({"down": {"node": node}});
     let needs_more = |goal: Value| {
         let mut job = declared("raft", None).looking_for(&goal);
-        job.budget = job.budget.with(quorum_kernel::Fault::Crash, 1).with(quorum_kernel::Fault::Wipe, 0);
+        job.budget = job.budget.with(Fault::Crash, 1).with(Fault::Wipe, 0);
         jobs().objection(&job).is_some_and(|why| say(&why).contains("takes 2 servers down at once"))
     };
     assert!(needs_more(json!({"down-at-least": 2})) && needs_more(json!({"all": [down("n1"), down("n2")]})));

@@ -125,7 +125,8 @@ pub struct Explore {
 pub fn explore(explore: Explore) -> Result<Outcome> {
     let job = explore.job()?;
     let threads = explore.threads.unwrap_or_else(|| thread::available_parallelism().map_or(1, usize::from));
-    if let Some(why) = jobs().objection(&job) {
+    // Too few crashes aren't a mistake, so scripts get the search's answer.
+    if let Some(why) = jobs().objection(&job).filter(|why| why.id != "question-few-crashes") {
         let advice = if why.id == "question-missing-node" { " Set its size with --nodes and --clients." } else { "" };
         bail!("{}{advice}", say(&why));
     }

@@ -481,7 +481,10 @@ scope-safety = Checked: the safety properties, and not progress.
 scope-left-out = Left out: other clusters, other requests and more faults.
 scope-sweeps-miss = Random runs can miss a bug.
 question-missing-node = The question is about { $node }, but this cluster only has { $known }. Choose one of those, or a larger cluster.
-question-few-crashes = No. That takes { $needed } servers down at once, and the limits allow { $allowed }. Allow more crashes.
+question-few-crashes = No. That takes { $needed ->
+        [one] a crash
+       *[other] { $needed } servers down at once
+    }, and the limits allow { $allowed }. Allow more crashes.
 question-no-client = The question needs a client, such as c1, but { $node } is a server.
 question-contradiction = { $n ->
     [one] The question contradicts itself, because it asks for something impossible: { $conditions }.

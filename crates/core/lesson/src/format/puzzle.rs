@@ -6,8 +6,8 @@ use super::parts::{Cluster, Hint, Move, Statement};
 
 /// The pictures that lessons and stakes can have. The page has a drawing for each.
 pub const PICTURES: [&str; 24] = [
-    "ballot", "bank", "bolt", "book", "box", "cart", "chat", "clock", "coin", "crown", "cup", "door", "file", "flask", "gift",
-    "heart", "key", "lock", "pizza", "ring", "scales", "shop", "sushi", "ticket",
+    "ballot", "bank", "bolt", "book", "box", "cart", "chat", "clock", "coin", "crown", "cup", "door", "file", "flask",
+    "gift", "heart", "key", "lock", "pizza", "ring", "scales", "shop", "sushi", "ticket",
 ];
 
 /// How a `reach` or `break` step is played as a puzzle. Time then runs by itself, and waits at every decision.

@@ -66,6 +66,9 @@ pub fn Board(BoardProps { screen, press, on_settled, has_details }: &BoardProps)
     use_motion(&board);
     let places = use_mut_ref(Places::default);
     let Some(frame) = screen.frames.get(index) else { return Html::default() };
+    if frame.last_move.is_none() {
+        places.take();
+    }
     places.borrow_mut().update(frame.letters.iter().map(|letter| (letter.to, letter.name.as_str())));
     let places = &places.borrow();
 

@@ -104,13 +104,7 @@ impl Vocabulary {
     }
 
     /// The fields for these parts. `nodes` are those of the cluster that's searched.
-    pub fn draw(
-        &self,
-        parts: &[QuestionPart],
-        nodes: &[NodeId],
-        offers_later: bool,
-        on_change: &Callback<Vec<QuestionPart>>,
-    ) -> Html {
+    pub fn draw(&self, parts: &[QuestionPart], nodes: &[NodeId], on_change: &Callback<Vec<QuestionPart>>) -> Html {
         let draw_part = |(index, part): (usize, &QuestionPart)| {
             let all = parts.to_vec();
             let replace = on_change.reform(move |new: Option<QuestionPart>| {
@@ -134,7 +128,7 @@ impl Vocabulary {
                     <legend>{ legend }</legend>
                     <>{ for parts.iter().enumerate().filter(|(_, part)| part.is_later == is_later).map(draw_part) }</>
                     if parts.len() < PARTS_MAX {
-                        <p class="line">{ add("add-condition", t!("ask-add"), is_later) }if offers_later && !has_later { { add("add-later", t!("ask-later"), true) } }</p>
+                        <p class="line">{ add("add-condition", t!("ask-add"), is_later) }if !has_later { { add("add-later", t!("ask-later"), true) } }</p>
                     }
                 </fieldset>
             }

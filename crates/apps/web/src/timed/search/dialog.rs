@@ -270,7 +270,7 @@ fn SearchForm(props: &SearchFormProps) -> Html {
         <form class="search-form" onsubmit={submit} novalidate=true>
             if let Some(vocabulary) = &props.vocabulary {
                 <p>{ t!("ask-words") }</p>
-                { vocabulary.draw(&parts, &nodes, true, &Callback::from(move |parts| set_parts.set(parts))) }
+                { vocabulary.draw(&parts, &nodes, &Callback::from(move |parts| set_parts.set(parts))) }
                 <p data-search-start="">{ match form.start {
                     SearchStart::Declared => t!("ask-from-declared", n = job.start.events),
                     SearchStart::Start => t!("ask-from-declared", n = 0_u32),
