@@ -168,3 +168,39 @@ fn a_student_cannot_test_a_reason_on_the_page_for_grading() {
         page.read(".grades [role=alert]", "Only an instructor");
     });
 }
+
+#[test]
+fn a_class_build_solves_no_position_that_a_student_has_rebuilt() {
+    visit("assigned-solver", LAPTOP.still(), |page| {
+        for id in ["what-can-go-wrong", "invent-raft"] {
+            let file = format!("lessons/{id}/lesson.json");
+            page.host_gives(&file, &quorum_lesson::student_copy(&page.site_file(&file)));
+        }
+        page.go("#/board/raft?make-level");
+        page.read("#game-rules [role=alert]", "for a class");
+        page.see_no("[name=goal]");
+        page.click("[data-action=with-clock]");
+        page.click(".sandbox [data-action=ask]");
+        page.read("dialog [role=alert]", "for a class");
+        page.see_no("[data-action=begin-search]");
+
+        let draft = quorum_lesson::Bundle::new(page.site_file("lessons/invent-lock/lesson.json"));
+        page.store("quorum.draft.invent-lock", &serde_json::to_string(&draft).expect("plain data"));
+        page.go("#/edit/invent-lock");
+        page.read("main", "for a class");
+        page.see("[data-action=download-lesson]");
+    });
+}
+
+#[test]
+fn a_game_opens_from_a_file() {
+    visit("assigned-file", LAPTOP.still(), |page| {
+        make_level(page, Some("every-candidate"));
+        let level = link(page, "level-link");
+        let json = quorum_scene::link::unpack(level.rsplit('/').next().expect("a payload")).expect("a link");
+        page.drop_text("level.json", &quorum_lesson::student_copy(&json));
+        page.see("[data-action=hand-in]");
+        solve(page, &lesson_in(&level), 0, || {});
+        page.read(".broken .alarm", "Two leaders");
+    });
+}

@@ -264,6 +264,26 @@ fn a_button_keeps_its_place_and_a_wait_can_run_to_the_next_expiry() {
         assert_eq!(page.value(PLACE, "[data-move='thaw c1']"), before);
         page.tap("[data-action=long-wait]");
         page.see(".lock-key.free");
+
+        const TOP: &str = "one(arg).getBoundingClientRect().top";
+        page.go(PAXOS);
+        page.see(&letter("c2>n3"));
+        let before = page.value(TOP, letter("c2>n3")).as_f64().expect("a number");
+        page.tap(&letter("c1>n3"));
+        page.see(".empty-place");
+        assert!((page.value(TOP, letter("c2>n3")).as_f64().expect("a number") - before).abs() < 12.0);
+    });
+}
+
+#[test]
+fn a_table_has_examples_and_the_key_has_the_moves_after_a_level_is_decided() {
+    visit("board-examples", LAPTOP.still(), |page| {
+        page.go("lessons/invent-raft/?answer-key");
+        page.see("[data-printed=split-vote] [data-solution]");
+        assert_eq!(page.count("[data-printed=split-vote] [data-solution] li"), 8);
+        assert_eq!(page.count("[data-printed=split-vote] [data-solution] q"), 6);
+        let examples = "all('[data-printed=empty-log] td > .example').map(it => it.textContent).join(' ')";
+        assert_eq!(page.value(examples, Value::Null), "1 11 111 2 12 112 3 13 113");
     });
 }
 

@@ -132,7 +132,7 @@ fn edited_work_cannot_make_a_rule_hold() {
     let saved = won("invent-lock", "not-your-key").screen().saved;
     for (stage, judged) in [(Stage::Held, vec![1; 4]), (Stage::Held, vec![9; 99]), (Stage::Blaming, Vec::new())] {
         let writing = Writing { stage, judged, moves: vec![String::new()], blamed: vec![usize::MAX], failures: 1 };
-        let tables = [(2, vec![Some(200); 99]), (usize::MAX, vec![Some(0)])].into();
+        let tables = vec![vec![Some(200); 99]; 99];
         let screen = reopen("invent-lock", Saved { writing, tables, ..saved.clone() }).screen();
         assert_eq!((screen.is_done, screen.saved.writing.stage), (false, Stage::Deciding));
     }

@@ -156,7 +156,7 @@ impl Session {
         if saved.step == session.open.saved.step && saved.order == session.open.saved.order {
             session.open.saved.is_helped = saved.is_helped;
             let (moves, mut cases) = (saved.moves.into_iter().map(Press::Move), Vec::new());
-            for (level, table) in saved.tables {
+            for (level, table) in saved.tables.into_iter().enumerate() {
                 let decided = table.into_iter().enumerate().filter_map(|(case, choice)| Some((case, choice?)));
                 cases.extend(decided.map(|(case, choice)| Press::Decide { level, case, choice }));
             }

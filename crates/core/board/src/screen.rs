@@ -1,7 +1,5 @@
 //! What the page and a session say to each other. It has IDs, and the page finds their text in the lesson.
 
-use std::collections::BTreeMap;
-
 use quorum_kernel::{NodeId, Text};
 use serde::{Deserialize, Serialize};
 
@@ -82,9 +80,9 @@ pub struct Saved {
     /// What the generator was asked for, if the position is from there.
     #[serde(default)]
     pub order: Option<Order>,
-    /// The choices in each table so far, by the index of its level.
+    /// The choices in each table so far, by the index of its level. The other levels have none.
     #[serde(default)]
-    pub tables: BTreeMap<usize, Vec<Option<u8>>>,
+    pub tables: Vec<Vec<Option<u8>>>,
     /// How far the learner has got with the level's table.
     #[serde(default)]
     pub writing: Writing,

@@ -6,6 +6,7 @@ use quorum_board::{
     Game, MOVES_MAX, Script,
     format::{Blocker, Level, LevelCluster, Verbs},
 };
+use quorum_kernel::CompactCollect;
 use quorum_kernel::{NodeId, Text};
 use quorum_sim::{RecordedAction, Recording, Scenario, TICK_US};
 use serde::{Deserialize, Serialize};
@@ -181,7 +182,7 @@ impl BoardRun {
             cluster: self.cluster.clone(),
             rules: self.rules.clone(),
             start: self.moves[..self.at].to_vec(),
-            verbs: self.verbs.iter().map(|verb| (verb.clone(), None)).collect(),
+            verbs: self.verbs.iter().map(|verb| (verb.clone(), None)).compact_collect(),
             waits: self.waits.clone(),
             blocker: Blocker::NoServer,
             ..Level::default()
@@ -202,7 +203,7 @@ impl BoardRun {
         let needs_end = level.goal.last().is_some_and(|it| it.breaks.is_none()) && level.verbs.contains_key("let-go");
         let is_useful =
             |verb: &str| self.has_nodes_in(game, verb) && (needs_end || !["let-go", "cut", "drop"].contains(&verb));
-        let mut verbs = Verbs::from_iter(level.verbs.clone().into_iter().filter(|(verb, _)| is_useful(verb)));
+        let mut verbs: Verbs = level.verbs.clone().into_iter().filter(|(verb, _)| is_useful(verb)).compact_collect();
         let has_timeout = verbs.keys().any(|verb| verb.starts_with("timeout"));
         for (verb, budget) in [("deliver", None), ("timeout", Some(2))] {
             if !needs_end && self.verbs.iter().any(|own| own == verb) && !(verb == "timeout" && has_timeout) {
@@ -210,7 +211,7 @@ impl BoardRun {
             }
         }
         self.question.verbs.remove("let-go");
-        verbs.append(&mut self.question.verbs);
+        verbs.extend(self.question.verbs.clone());
         self.question.verbs = verbs;
     }
 

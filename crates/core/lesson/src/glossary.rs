@@ -169,11 +169,11 @@ impl Glossary {
     /// and again where every learner sees it.
     pub fn mark(&self, lesson: &str, prose: &mut Prose) -> Vec<Term> {
         let mut marker = Marker::new(self, lesson);
-        let mut seen = BTreeSet::new();
+        let mut seen = vec![false; self.terms.len()];
         for section in prose.sections.iter_mut().chain(&mut prose.end) {
             marker.section(section, &mut seen);
         }
-        marker.marked.into_iter().map(|term| self.terms[term].clone()).collect()
+        self.terms.iter().zip(marker.marked).filter(|(_, is_marked)| *is_marked).map(|(term, _)| term.clone()).collect()
     }
 }
 
@@ -203,10 +203,11 @@ struct Marker<'a> {
     /// none.
     forms: Vec<(&'a str, Option<usize>)>,
     terms: &'a [Term],
-    marked: BTreeSet<usize>,
+    marked: SeenTerms,
 }
 
-type SeenTerms = BTreeSet<usize>;
+/// For each term, whether it has been seen.
+type SeenTerms = Vec<bool>;
 
 impl<'a> Marker<'a> {
     fn new(glossary: &'a Glossary, lesson: &str) -> Self {
@@ -219,7 +220,7 @@ impl<'a> Marker<'a> {
             }
         }
         forms.compact_sort_by_key(|(form, _)| core::cmp::Reverse(form.len()));
-        Self { forms, terms: &glossary.terms, marked: BTreeSet::new() }
+        Self { forms, terms: &glossary.terms, marked: vec![false; glossary.terms.len()] }
     }
 
     fn section(&mut self, section: &mut Section, seen: &mut SeenTerms) {
@@ -282,9 +283,9 @@ impl<'a> Marker<'a> {
                 continue;
             };
             if let Some(term) = term
-                && seen.insert(term)
+                && !core::mem::replace(&mut seen[term], true)
             {
-                self.marked.insert(term);
+                self.marked[term] = true;
                 if done < at {
                     marked.push(Inline::Text(text[done..at].to_owned()));
                 }

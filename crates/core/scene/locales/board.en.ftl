@@ -53,7 +53,7 @@ board-budget = { $verb ->
     } left: { $count }
 board-held = Letters wait for “Let go”.
 board-tap-mark = These wait for your tap. Others fly by themselves.
-search-not-in-class = This site is for a class, so the gremlin doesn’t search positions of your own here.
+search-not-in-class = This site is for a class, so it has no editor, and the gremlin doesn’t search positions of your own.
 board-says = { $node }: “{ $words }”
 
 ## The picture
@@ -187,7 +187,7 @@ table-odds = { $count ->
 table-holds-too = It holds, and it isn’t the usual rule!
 table-in-words = Your rule, as part of the protocol
 table-usual-next = The next levels use the usual one:
-table-one-more = Now catch a wrong rule
+table-one-more = Last step: catch a wrong rule
 table-quiz = Here, one case is decided differently. Which?
 table-point-other = This is your table. Tap the case that the run gets wrong.
 table-passed = Right. Your rule prevents that.

@@ -75,8 +75,9 @@ impl Board {
         let size = format!("{} {}", (area.width() / 4.0) as i32, (area.height() / 4.0) as i32);
         if size != before {
             let _unset = (self.0.set_attribute("data-fitted-to", &size), self.0.set_attribute("data-roomy", ""));
-            let _unset = style.remove_property("--zoom");
+            let _unset = (style.remove_property("--zoom"), self.0.remove_attribute("data-horizon"));
         }
+        self.hold_horizon();
         // Unlike the area that scrolls, this isn't changed by an animation.
         let parts = || core::iter::successors(self.0.first_element_child(), Element::next_element_sibling);
         let overflows = || {
@@ -85,14 +86,32 @@ impl Board {
                     || part.offset_left() + part.offset_width() > self.0.client_width() + 1
             })
         };
-        if overflows() {
-            let _unset = self.0.remove_attribute("data-roomy");
+        for room in ["data-horizon", "data-roomy"] {
+            if overflows() {
+                let _unset = self.0.remove_attribute(room);
+                self.hold_horizon();
+            }
         }
         let mut percent = style.get_property_value("--zoom").ok().and_then(|it| it.parse().ok()).unwrap_or(100);
         while percent > ZOOM_PERCENT_MIN && overflows() {
             percent -= 3;
             let _unset = style.set_property("--zoom", &percent.to_string());
         }
+        if let Some(sky) = self.sky() {
+            let _unset = self.0.set_attribute("data-horizon", &(sky.offset_top() + sky.offset_height()).to_string());
+        }
+    }
+
+    fn sky(&self) -> Option<HtmlElement> {
+        self.0.query_selector(".sky").ok()??.dyn_into().ok()
+    }
+
+    /// Keeps the sky's lower edge where it was, so that the servers grow downward and their buttons don't move.
+    fn hold_horizon(&self) {
+        let Some(sky) = self.sky().filter(|sky| sky.parent_element().as_ref() == Some(&self.0)) else { return };
+        let horizon = self.0.get_attribute("data-horizon").and_then(|it| it.parse::<i32>().ok());
+        let held = horizon.map(|horizon| format!("flex:none;min-height:{}px", horizon - sky.offset_top()));
+        let _unset = sky.set_attribute("style", &held.unwrap_or_default());
     }
 
     /// A row grows with what its nodes hold. It doesn't shrink again, unless the board changes its size.
@@ -132,7 +151,7 @@ impl Board {
     /// Lays out threads and flights. A letter that was waiting `before` starts its flight there.
     fn send_letters(&self, before: &Places) -> Places {
         // Flights stay in the sky, where they cover no name.
-        let sky = self.0.query_selector(".sky").ok().flatten().map_or(0, |sky| self.center(sky.unchecked_ref()).1);
+        let sky = self.sky().map_or(0, |sky| self.center(&sky).1);
         let start = |element: &Element, name: &str| {
             let waited = before.iter().find(|(own, _)| own == name).map(|(_, place)| *place);
             waited.unwrap_or_else(|| self.edge(element, "data-from", sky))

@@ -42,7 +42,9 @@ impl KeptRun {
 
     /// Keeps a run from a file, unless the list has it already. Returns its ID, or `None` if the browser refuses.
     pub fn keep_file(file: &str, json: &str) -> Option<String> {
-        let name = BoardRun::parse(json).map_or_else(|_| file.trim_end_matches(".json").to_owned(), |run| run.name);
+        let run: serde_json::Value = serde_json::from_str(json).unwrap_or_default();
+        let name = run["name"].as_str().unwrap_or(file.trim_end_matches(".json"));
+        let name = name.chars().take(BoardRun::TEXT_MAX).collect();
         let (id, run) = (format!("{:08x}", random()), Self { name, changed: now(), json: json.to_owned() });
         Self::all()
             .into_iter()

@@ -18,11 +18,11 @@ pub struct Terms {
 
 impl Terms {
     pub fn of(lesson: &Lesson, query: &Query) -> Self {
-        let is_practice = query.practice && lesson.has_generator();
+        let is_practice = query.practice && lesson.has_practice();
         let is_work = !is_practice && !query.layout.is_for_show();
         // No address gets more out of a copy for students.
         let is_assigned = lesson.student_copy || query.assigned && is_work;
-        let is_graded = is_assigned && !is_practice || is_work && lesson.is_game() && lesson.has_student_seeds();
+        let is_graded = is_assigned || is_work && lesson.is_game() && lesson.has_student_seeds();
         Self {
             is_assigned,
             is_graded,
@@ -31,12 +31,11 @@ impl Terms {
     }
 }
 
-/// Fails on a class build, where the sandbox's searches would solve homework that a student has rebuilt there.
+/// Fails on a class build, where searches would solve homework that a student has rebuilt.
 pub async fn allow_searches(language: &Language) -> Result<(), Text> {
-    let curriculum = fetch_curriculum().await?;
     // Only a class build has the project's own lessons as copies for students.
-    let first = LessonFiles::fetch(curriculum.lessons().next().unwrap_or_default(), language).await?;
-    if first.lesson.student_copy { Err(Text::new("search-not-in-class")) } else { Ok(()) }
+    let first = async { LessonFiles::fetch(fetch_curriculum().await.ok()?.lessons().next()?, language).await.ok() };
+    if first.await.is_some_and(|it| it.lesson.student_copy) { Err(Text::new("search-not-in-class")) } else { Ok(()) }
 }
 
 #[cfg(test)]
@@ -62,6 +61,7 @@ mod tests {
         }
         assert_eq!(terms(&student_copy(&with_hints(GAME)), ""), [true, true, true]);
         assert_eq!(terms(SET, ""), [false, true, false]);
-        assert_eq!(terms(&student_copy(SET), "?practice"), [true, false, true]);
+        assert_eq!(terms(SET, "?practice"), [false, false, true]);
+        assert_eq!(terms(&student_copy(SET), "?practice"), [true, true, false]);
     }
 }

@@ -10,7 +10,7 @@ use super::ending::medal;
 use crate::{
     files::{LessonFiles, Terms},
     game::{GameSession, new_order},
-    lesson::{ScreenMenu, home_link, menu_item},
+    lesson::{LessonBar, menu_item, menu_step},
     platform::{
         query::{Layout, Query},
         route::Route,
@@ -46,63 +46,61 @@ impl Bar<'_> {
         let layout = query.layout;
         let show = |overlay: Overlay| self.show.reform(move |()| Some(overlay));
         let step = session.screen.as_ref().map(|screen| screen.saved.step.clone());
-        let exit = files.route().href() + &files.query(step.clone()).within(query).suffix();
         let Terms { is_assigned, is_graded, .. } = session.terms;
-        let has_hand_in = is_graded && !layout.is_for_show();
         let has_tools = layout == Layout::Normal && !is_assigned;
         // A student who is stuck must not lose the points of later steps.
-        let is_unlocked = has_hand_in || layout.is_for_show();
+        let is_unlocked = is_graded || layout.is_for_show();
         let steps = || (0..files.lesson.steps.len()).filter(|_| layout != Layout::EmbedStep && !self.is_practice);
         let level = session.screen.as_ref().and_then(|screen| files.lesson.steps[screen.step].level());
         // In the sandbox, the checker would solve a student's homework.
         let sandbox = level.filter(|level| files.is_hosted() && level.reasons.is_empty() && has_tools);
         let sandbox = sandbox.map(|_| Route::Board(files.id.clone()).href() + &files.query(step.clone()).suffix());
         let title = step
+            .clone()
             .and_then(|id| files.prose.section(&id))
             .filter(|_| !self.has_ended)
             .map(|section| section.title.clone());
-        // The editor has a header of its own.
-        let tag = if layout == Layout::Preview { "div" } else { "header" };
-        html! {
-            <@{tag} class="lesson-bar">
-                if matches!(layout, Layout::Normal | Layout::Lecture) { { home_link() } }
-                if self.is_practice {
-                    <b>{ t!("practice") }</b>
-                    { self.generator() }
-                } else {
-                    <b>{ files.prose.title.clone() }</b>
-                    <ol class="levels" aria-label={t!("board-levels")}>{ for steps().map(|index| self.pip(index, is_unlocked)) }</ol>
-                }
-                <span class="level-title">{ for title }</span>
-                <span class="push" />
-                if layout == Layout::Lecture {
-                    <a class="btn small" data-action="exit" href={exit}>{ t!("lecture-exit") }</a>
-                } else if layout.is_embedded() {
-                    <a class="btn small" data-action="exit" href={exit} target="_blank">{ t!("embed-exit") }</a>
-                }
-                if has_hand_in {
-                    <button class="btn small" data-action="hand-in" onclick={show(Overlay::HandIn).reform(|_| ())}>{ t!("hand-in") }</button>
-                }
-                <button class="rules-key" data-action="rules" popovertarget="game-rules">{ draw_icon("book") }{ t!("board-rules-short") }</button>
-                if layout != Layout::Preview {
-                    <ScreenMenu>
-                        <nav aria-label={t!("board-levels")}>
-                            { for steps().filter(|index| is_unlocked || self.is_reachable(*index)).map(|index| self.menu_step(index)) }
-                        </nav>
-                        if has_tools { { menu_item("teach", t!("teach"), show(Overlay::Teach)) } }
-                        if let Some(href) = sandbox { <a data-action="by-hand" {href}>{ t!("board-to-sandbox") }</a> }
-                        if layout != Layout::Lecture && !self.is_practice {
-                            if !has_hand_in { { menu_item("hand-in", t!("hand-in"), show(Overlay::HandIn)) } }
-                            { menu_item("forget", t!("start-over"), show(Overlay::StartOver)) }
-                        }
-                    </ScreenMenu>
-                }
-                <div class="banners">
+        let menu_step = |index: usize| {
+            menu_step(
+                files.lesson.steps[index].id(),
+                self.title(index),
+                self.is_open(index),
+                self.open.reform(move |()| index),
+            )
+        };
+        let bar = LessonBar {
+            files,
+            query,
+            step,
+            title: if self.is_practice { t!("practice") } else { files.prose.title.clone() },
+            steps: html! {
+                <>
+                    if self.is_practice {
+                        { self.generator() }
+                    } else {
+                        <ol class="levels" aria-label={t!("board-levels")}>{ for steps().map(|index| self.pip(index, is_unlocked)) }</ol>
+                    }
+                    <span class="level-title">{ for title }</span>
+                </>
+            },
+            tool: html! { <button class="rules-key" data-action="rules" popovertarget="game-rules">{ draw_icon("book") }{ t!("board-rules-short") }</button> },
+            items: html! {
+                <>
+                    <nav aria-label={t!("board-levels")}>{ for steps().filter(|index| is_unlocked || self.is_reachable(*index)).map(menu_step) }</nav>
+                    if has_tools { { menu_item("teach", t!("teach"), show(Overlay::Teach)) } }
+                    if let Some(href) = sandbox { <a data-action="by-hand" {href}>{ t!("board-to-sandbox") }</a> }
+                </>
+            },
+            has_hand_in: is_graded,
+            work: (!self.is_practice).then(|| [Overlay::HandIn, Overlay::StartOver].map(show)),
+            banners: html! {
+                <>
                     { self.banner.clone() }
                     <div role="status">{ for self.notices.iter().map(|text| html! { <p class="notice-words" data-notice="">{ say(text) }</p> }) }</div>
-                </div>
-            </@>
-        }
+                </>
+            },
+        };
+        bar.draw()
     }
 
     /// The difficulty, and the button for another level.
@@ -161,13 +159,6 @@ impl Bar<'_> {
                     aria-current={self.is_open(index).then_some("step")} disabled={!is_unlocked && !self.is_reachable(index)}
                     onclick={self.open.reform(move |_| index)}>{ mark }</button>
             </li>
-        }
-    }
-
-    fn menu_step(&self, index: usize) -> Html {
-        html! {
-            <button data-menu-step={self.files.lesson.steps[index].id().to_owned()} popovertarget="screen-menu" popovertargetaction="hide"
-                aria-current={self.is_open(index).then_some("step")} onclick={self.open.reform(move |_| index)}>{ self.title(index) }</button>
         }
     }
 }

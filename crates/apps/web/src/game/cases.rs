@@ -34,7 +34,8 @@ impl<'a> Cases<'a> {
     pub fn of(words: Words<'a>, level: usize) -> Option<Self> {
         let step = &words.lesson.steps[level];
         let (table, question) = (step.level()?.table()?.1, words.prose.section(step.id())?.question.as_ref()?);
-        let choices = words.screen.saved.tables.get(&level).cloned().unwrap_or_else(|| vec![None; table.cases()]);
+        let mut choices = words.screen.saved.tables.get(level).cloned().unwrap_or_default();
+        choices.resize(table.cases(), None);
         Some(Self { level, table, question, choices, innocent: &[], guilty: None })
     }
 

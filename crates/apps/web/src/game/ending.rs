@@ -39,7 +39,8 @@ pub fn ending(files: &LessonFiles, session: &GameSession, open: &Callback<usize>
         )
     };
     let (protocol, steps) = (lesson.scenario.protocol.clone(), files.steps());
-    let practice = lesson.practice.clone().map(Route::Lesson).or_else(|| lesson.has_generator().then(|| files.route()));
+    let other = lesson.practice.clone().filter(|_| !lesson.student_copy);
+    let practice = other.map(Route::Lesson).or_else(|| lesson.has_practice().then(|| files.route()));
     html! {
         <div class="lesson"><div class="ending" data-ending="">
             if let Some(index) = steps.iter().position(|step| !progress.has(step)) {

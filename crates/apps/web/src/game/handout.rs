@@ -3,7 +3,7 @@
 use quorum_board::{
     MOVES_MAX, Opening, Press, Request, Screen,
     format::BoardStep,
-    frame::Place,
+    frame::Frame,
     screen::{RuleView, Saved, Task},
 };
 use quorum_kernel::Text;
@@ -51,12 +51,16 @@ pub async fn play_for_print(files: LessonFiles, with_answers: bool) -> Result<Ve
     Ok(steps)
 }
 
-/// The move that leads from one screen to the next, with the words on its letter.
-fn move_words(before: &Screen, after: &Screen) -> Option<(Text, Option<Text>)> {
-    let (frame, label) = (before.frames.last()?, after.saved.moves.get(before.saved.moves.len())?);
-    let place = frame.moves.iter().find(|offer| offer.label == *label).map(|offer| &offer.place);
-    let letter = frame.letters.iter().find(|letter| matches!(place, Some(Place::Letter(name)) if *name == letter.name));
-    Some((after.frames.last()?.last_move.clone()?, letter.map(|letter| letter.wording.words.clone())))
+/// The moves that lead from one screen to the next, each with the words on its letter. One that decides the level is
+/// followed by the remaining deliveries.
+fn move_words(before: &Screen, after: &Screen) -> Vec<(Text, Option<Text>)> {
+    let labels = after.saved.moves.get(before.saved.moves.len()..).unwrap_or_default();
+    let ends = &after.frames[after.frames.len().saturating_sub(labels.len())..];
+    let words = |((label, start), end): ((&String, &Frame), &Frame)| {
+        let letter = start.letters.iter().find(|it| format!("{label} ").contains(&format!(" {} ", it.name)));
+        Some((end.last_move.clone()?, letter.map(|letter| letter.wording.words.clone())))
+    };
+    labels.iter().zip(before.frames.last().into_iter().chain(ends)).zip(ends).filter_map(words).collect()
 }
 
 pub fn handout(files: &LessonFiles, steps: &[PrintedStep], with_answers: bool) -> Html {

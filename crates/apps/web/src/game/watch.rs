@@ -62,7 +62,9 @@ async fn play(LevelWork { files, step, work }: LevelWork) -> Result<Vec<Rc<Scree
     let program = BoardProgram::start(&files.lesson.scenario.protocol).await?;
     let game = files.lesson.game().ok_or_else(|| Text::new("problem-engine"))?;
     let saved = Saved { step: files.lesson.steps[step].id().to_owned(), ..Saved::default() };
-    let mut screens = vec![program.screen(Request::Open(Box::new(Opening::new(game, saved)))).await?];
+    // As in graded work, no letter arrives unless the student has delivered it.
+    let opening = Opening { is_graded: true, ..Opening::new(game, saved) };
+    let mut screens = vec![program.screen(Request::Open(Box::new(opening))).await?];
     for label in work.moves().unwrap_or_default() {
         let next = program.screen(Request::Press(Press::Move(label))).await?;
         if next.saved.moves.len() < screens.len() {

@@ -1,6 +1,7 @@
 //! What games and lessons with a clock share: their text, their menu, their banners and their dialogs.
 
 mod banners;
+mod bar;
 mod hand_in;
 mod incident;
 mod menu;
@@ -19,6 +20,7 @@ use yew::{Callback, Html, html};
 use self::hand_in::HandInDialog;
 pub use self::{
     banners::{draft_banner, edition_banner},
+    bar::{LessonBar, menu_step},
     incident::draw_incident,
     menu::{ScreenMenu, home_link, menu_item},
     name_form::NameForm,

@@ -78,7 +78,7 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     let (files, layout) = (props.files.clone(), query.layout);
     let work = use_work(&files);
     use_title(&files.prose.title);
-    let is_practice = query.practice && files.lesson.has_generator();
+    let is_practice = query.practice && files.lesson.has_practice();
     let student = (files.lesson.has_student_seeds() && !layout.is_for_show() && !is_practice).then(|| work.get());
     let is_printed = matches!(layout, Layout::Handout | Layout::AnswerKey);
     let seed = student.as_ref().filter(|_| !is_printed).map(|student| student.seed_in(&files.lesson));
@@ -107,7 +107,7 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
                 <>
                     // The other problem sets start with a space-time diagram.
                     <NameForm lesson={files.id.clone()} {work} downloads_ahead={!files.lesson.is_game()} />
-                    if files.lesson.has_generator() { <p><a class="btn" href={practice_href(&files.route())} data-practice="">{ t!("practice-first") }</a></p> }
+                    if files.lesson.has_practice() { <p><a class="btn" href={practice_href(&files.route())} data-practice="">{ t!("practice-first") }</a></p> }
                     if files.is_draft() { { draft_banner(&check.reform(|()| true)) } }
                     if *is_checking { { check_dialog(files.bundle.clone(), check.reform(|()| false)) } }
                 </>

@@ -17,7 +17,7 @@ impl Session {
 
     /// The table of the level with this index, once all of its cases are decided.
     pub(super) fn decided(&self, level: usize) -> Option<Vec<u8>> {
-        self.open.saved.tables.get(&level)?.iter().copied().collect()
+        self.open.saved.tables.get(level).filter(|cases| !cases.is_empty())?.iter().copied().collect()
     }
 
     /// Whether the open level needs nothing more.
@@ -33,7 +33,10 @@ impl Session {
         let is_asked =
             level == self.open.index && self.is_writing() && self.open.saved.writing.stage == Stage::Deciding;
         ((is_finale || is_asked) && case < table.cases() && usize::from(choice) < table.choices.len()).then_some(())?;
-        self.open.saved.tables.entry(level).or_insert_with(|| vec![None; table.cases()])[case] = Some(choice);
+        let tables = &mut self.open.saved.tables;
+        tables.resize(self.game.steps.len(), Vec::new());
+        tables[level].resize(table.cases(), None);
+        tables[level][case] = Some(choice);
         let option = self.decided(level).map(|cases| repair.option_for(&cases));
         option.filter(|_| is_finale).and_then(|option| self.fill_in(&option))
     }
@@ -165,7 +168,7 @@ impl Session {
         }
         // With two choices, the other one is all that's left to try.
         let has_two_choices = self.game.table(self.open.index).is_some_and(|(_, table)| table.choices.len() == 2);
-        if let Some(cases) = self.open.saved.tables.get_mut(&self.open.index)
+        if let Some(cases) = self.open.saved.tables.get_mut(self.open.index).filter(|cases| !cases.is_empty())
             && let Some((case, choice)) = correction.filter(|_| has_two_choices && writing.stage == Stage::Blaming)
         {
             cases[*case] = Some(*choice);

@@ -78,9 +78,9 @@ impl Lesson {
         step.map(Step::id).or(self.sheet.as_ref().map(|sheet| sheet.id.as_str()))
     }
 
-    /// Whether new positions can be found for some of its levels.
-    pub fn has_generator(&self) -> bool {
-        self.steps.iter().filter_map(Step::level).any(|level| level.generator.is_some())
+    /// Whether learners can get new positions for its levels. In a copy for students, hints there would solve homework.
+    pub fn has_practice(&self) -> bool {
+        !self.student_copy && self.steps.iter().filter_map(Step::level).any(|level| level.generator.is_some())
     }
 
     /// Checks that a game only has steps of a game, and only one sheet.

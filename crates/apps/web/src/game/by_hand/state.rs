@@ -57,10 +57,14 @@ pub fn use_open_run(
 
 impl OpenRun {
     pub fn change(&self, change: impl FnOnce(&mut BoardRun)) {
+        let mut after = (**self.shared.run.borrow()).clone();
+        change(&mut after);
+        self.replace(after);
+    }
+
+    fn replace(&self, after: BoardRun) {
         let Shared { run, notice, keeper, redraw } = &*self.shared;
         let before = run.borrow().clone();
-        let mut after = (*before).clone();
-        change(&mut after);
         // Somebody who only watches a run doesn't get a copy of it.
         let is_watching = BoardRun { at: before.at, ..after.clone() } == *before;
         if let Some(keeper) = keeper.as_ref().filter(|keeper| keeper.has_saved() || !is_watching) {

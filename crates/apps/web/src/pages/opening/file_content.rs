@@ -86,8 +86,9 @@ pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(Stri
         let lesson = recorded_lesson(&json);
         (Command::OpenRecording { json: json.clone(), lesson: None }, FileContent::Run { lesson, json: json.clone() })
     };
-    // Code only runs after the reader has seen it.
-    if quorum_scene::recorded_code(&json).is_none() {
+    // Code only runs after the reader has seen it, and a game is checked by its board.
+    let is_game = matches!(&content, FileContent::Lesson(files) if files.lesson.is_game());
+    if !is_game && quorum_scene::recorded_code(&json).is_none() {
         EngineClient::default().ask(command).await.map_err(|problem| refused(problem.text))?;
     }
     Ok((main.path.clone(), content))

@@ -1,6 +1,7 @@
 //! Turns a position from the sandbox into a level, in a lesson of its own or in a draft.
 
 use quorum_board::format::{Level, Sheet, SheetRule};
+use quorum_kernel::CompactCollect;
 use quorum_kernel::{CompactSort, Text};
 use quorum_lesson::{BoardRun, Bundle, FORMAT, Lesson};
 use serde_json::{Value, json};
@@ -57,7 +58,8 @@ impl NewLevel {
         empty.json = json!({
             "format": FORMAT, "minutes": 5, "pictures": lesson.pictures, "scenario": empty.get("/scenario"), "sheet": sheet, "steps": [],
         });
-        let names = empty.texts.iter().map(|(language, text)| (language.clone(), text.names(&run.step))).collect();
+        let names =
+            empty.texts.iter().map(|(language, text)| (language.clone(), text.names(&run.step))).compact_collect();
         for text in empty.texts.values_mut() {
             text.keep_section(lesson.sheet_id()?);
             if lesson.sheet_id() != Some(SHEET) {

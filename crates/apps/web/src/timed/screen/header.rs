@@ -7,15 +7,15 @@ use yew::{Callback, Html, Properties, classes, component, html, use_state_eq};
 use super::chrome::details_button;
 use crate::{
     files::LessonFiles,
-    lesson::{ScreenMenu, home_link, menu_item},
+    lesson::{LessonBar, menu_item, menu_step},
     platform::{
         query::{Layout, use_query},
         use_translation,
     },
     t,
     timed::{
+        lesson::has_card,
         run::{Session, state::Dialog},
-        widgets::action_button,
     },
     widgets::draw_icon,
 };
@@ -48,44 +48,34 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
     // A student who is stuck must not lose the points of later steps.
     let is_unlocked = props.is_assigned || layout.is_for_show();
     let stepped = lesson.filter(|_| layout != Layout::EmbedStep);
-    let exit = files.route().href() + &files.query(session.step_id()).within(&query).suffix();
     let news: Vec<&String> = notices.iter().filter(|notice| !dismissed.contains(notice)).collect();
     let (dismiss, all) = (dismissed.setter(), notices.clone());
-    // The editor has a header of its own.
-    let tag = if layout == Layout::Preview { "div" } else { "header" };
-    html! {
-        <@{tag} class="lesson-bar">
-            if matches!(layout, Layout::Normal | Layout::Lecture) {
-                { home_link() }
-            }
-            <b>{ if layout == Layout::Preview { t!("editor-preview-about") } else { files.prose.title.clone() } }</b>
-            { stepped.map(|lesson| step_bar(lesson, Part::around(&files.lesson, lesson.step), props.has_ended, is_unlocked, &props.go_to)) }
-            <span class="push" />
-            if layout == Layout::Lecture || layout.is_embedded() {
-                <a class="btn small" data-action="exit" href={exit} target={layout.is_embedded().then_some("_blank")}>
-                    { if layout.is_embedded() { t!("embed-exit") } else { t!("lecture-exit") } }
-                </a>
-            }
-            if props.has_hand_in && !layout.is_for_show() {
-                { action_button("btn small", "hand-in", None, t!("hand-in"), open(Dialog::HandIn)) }
-            }
-            { details_button(session, if crate::timed::lesson::has_card(&files.prose) { t!("protocol-yours") } else { t!("screen-drawer") }) }
-            if layout != Layout::Preview {
-                <ScreenMenu>
-                    { stepped.map(|lesson| step_list(lesson, &files.prose, is_unlocked, &props.go_to)) }
-                    if layout == Layout::Normal && !props.is_assigned {
-                        { menu_item("share", t!("share"), open(Dialog::Share)) }
-                        if is_solved { { menu_item("challenge", t!("challenge"), open(Dialog::Challenge)) } }
-                        { menu_item("teach", t!("teach"), open(Dialog::Teach)) }
-                    }
-                    if layout != Layout::Lecture {
-                        if !props.has_hand_in { { menu_item("hand-in", t!("hand-in"), open(Dialog::HandIn)) } }
-                        { menu_item("forget", t!("start-over"), props.on_forget.clone()) }
-                    }
-                    { menu_item("keys", t!("keys-title"), open(Dialog::Keys)) }
-                </ScreenMenu>
-            }
-            <div class="banners">
+    let bar = LessonBar {
+        files,
+        query: &query,
+        step: session.step_id(),
+        title: if layout == Layout::Preview { t!("editor-preview-about") } else { files.prose.title.clone() },
+        steps: stepped
+            .map(|lesson| {
+                step_bar(lesson, Part::around(&files.lesson, lesson.step), props.has_ended, is_unlocked, &props.go_to)
+            })
+            .unwrap_or_default(),
+        tool: details_button(session, if has_card(&files.prose) { t!("protocol-yours") } else { t!("screen-drawer") }),
+        items: html! {
+            <>
+                { stepped.map(|lesson| step_list(lesson, &files.prose, is_unlocked, &props.go_to)) }
+                if layout == Layout::Normal && !props.is_assigned {
+                    { menu_item("share", t!("share"), open(Dialog::Share)) }
+                    if is_solved { { menu_item("challenge", t!("challenge"), open(Dialog::Challenge)) } }
+                    { menu_item("teach", t!("teach"), open(Dialog::Teach)) }
+                }
+                { menu_item("keys", t!("keys-title"), open(Dialog::Keys)) }
+            </>
+        },
+        has_hand_in: props.has_hand_in,
+        work: Some([open(Dialog::HandIn), props.on_forget.clone()]),
+        banners: html! {
+            <>
                 { props.banner.clone() }
                 <div role="status">
                     if !news.is_empty() {
@@ -95,9 +85,10 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
                         </div>
                     }
                 </div>
-            </div>
-        </@>
-    }
+            </>
+        },
+    };
+    bar.draw()
 }
 
 /// Whether the learner can open a step. They can open the steps that are done, and the first one that isn't.
@@ -105,18 +96,15 @@ fn is_reachable(done: &[bool], index: usize) -> bool {
     done[index] || done[..index].iter().all(|done| *done)
 }
 
-/// The steps by their titles. On a phone, their bars are too small to press, and only one part has bars.
+/// The steps of all parts, by their titles.
 fn step_list(lesson: &LessonView, prose: &Prose, is_unlocked: bool, go_to: &Callback<u32>) -> Html {
     let done: Vec<bool> = lesson.steps.iter().map(|step| step.done).collect();
     let steps = (0u32..)
         .zip(&lesson.steps)
         .filter(|(index, _)| is_unlocked || *index == lesson.step || is_reachable(&done, *index as usize));
     let item = |(index, step): (u32, &StepMark)| {
-        html! {
-            <button data-menu-step={step.id.clone()} popovertarget="screen-menu" popovertargetaction="hide" aria-current={(index == lesson.step).then_some("step")} onclick={go_to.reform(move |_| index)}>
-                { format!("{}. {}", index + 1, prose.section(&step.id).map_or("", |section| &section.title)) }
-            </button>
-        }
+        let title = format!("{}. {}", index + 1, prose.section(&step.id).map_or("", |section| &section.title));
+        menu_step(&step.id, title, index == lesson.step, go_to.reform(move |()| index))
     };
     html! { <nav aria-label={t!("task-steps")}>{ for steps.map(item) }</nav> }
 }
