@@ -441,19 +441,3 @@ fn a_level_ends_by_itself_once_no_order_of_deliveries_can_lose_it() {
     let mut graded = Session::open(board, Opening { is_graded: true, ..Opening::new(game, saved) }).expect("it opens");
     assert_eq!(play(&mut graded, &tie).saved.moves.len(), 4);
 }
-
-#[test]
-fn tmp_levels() {
-    for id in all_games() {
-        let (game, board) = game(&id);
-        for (index, level) in levels(&game) {
-            let arena = game.arena(board, index).expect("x");
-            let Solution::Moves(way) = arena.solve(&[]) else { continue };
-            let at = (1..way.len()).find(|at| arena.formalities(&way[..*at]).len() > 1);
-            if let Some(at) = at {
-                println!("FORMAL {id}/{} {at} of {}", level.id, way.len());
-            }
-        }
-    }
-    panic!("shown");
-}

@@ -118,7 +118,7 @@ fn a_description_of_a_real_state_is_never_refused() {
     let jobs = jobs();
     for id in MAIN_SYSTEMS {
         let (protocol, mut job) = (jobs.protocol(id).expect("it's listed"), declared(id, None));
-        job.start = job.start.begun();
+        (job.start, job.budget) = (job.start.begun(), job.budget.with(Fault::Crash, 1));
         job.start.scenario.clients = job.start.scenario.clients.max(1);
         let predicates = Predicate::all(&schema, IDS.iter().position(|other| *other == id).expect("it's listed"));
         let read = |json: Value| protocol.condition(&json).ok().map(|condition| (json, condition));

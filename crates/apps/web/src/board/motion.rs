@@ -86,11 +86,8 @@ impl Board {
                     || part.offset_left() + part.offset_width() > self.0.client_width() + 1
             })
         };
-        for room in ["data-horizon", "data-roomy"] {
-            if overflows() {
-                let _unset = self.0.remove_attribute(room);
-                self.hold_horizon();
-            }
+        if overflows() {
+            let _unset = self.0.remove_attribute("data-roomy");
         }
         let mut percent = style.get_property_value("--zoom").ok().and_then(|it| it.parse().ok()).unwrap_or(100);
         while percent > ZOOM_PERCENT_MIN && overflows() {
@@ -106,11 +103,11 @@ impl Board {
         self.0.query_selector(".sky").ok()??.dyn_into().ok()
     }
 
-    /// Keeps the sky's lower edge where it was, so that the servers grow downward and their buttons don't move.
+    /// Keeps the sky's lower edge where it was while there's room, so that the servers grow downward and their buttons don't move.
     fn hold_horizon(&self) {
         let Some(sky) = self.sky().filter(|sky| sky.parent_element().as_ref() == Some(&self.0)) else { return };
         let horizon = self.0.get_attribute("data-horizon").and_then(|it| it.parse::<i32>().ok());
-        let held = horizon.map(|horizon| format!("flex:none;min-height:{}px", horizon - sky.offset_top()));
+        let held = horizon.map(|horizon| format!("flex:0 9 {}px;min-height:auto", horizon - sky.offset_top()));
         let _unset = sky.set_attribute("style", &held.unwrap_or_default());
     }
 
