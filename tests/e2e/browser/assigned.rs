@@ -13,6 +13,11 @@ use crate::{
 
 const HELP: &str = "[data-action=hint], [data-action=teach], [data-action=by-hand], [data-sandbox]";
 
+/// All that the page says. Where a letter waits depends on the letters that came before it.
+const SLIDE: &str =
+    "[all('.inbox').reduce((text, it) => text.replace(it.textContent, ''), one('.below-bar').textContent),
+    ...all('.envelope').map(it => it.textContent).sort()].join()";
+
 /// The lesson that travels in a link.
 pub fn lesson_in(link: &str) -> Lesson {
     let json = quorum_scene::link::unpack(link.rsplit('/').next().expect("a payload")).expect("a link");
@@ -95,7 +100,7 @@ fn an_instructor_makes_a_game_assigns_it_grades_it_and_presents_it() {
         let mut slides = Vec::new();
         let slide = || {
             page.see(".game-view:not([data-busy]), .ending");
-            page.value("one('.below-bar').textContent", Value::Null)
+            page.value(SLIDE, Value::Null)
         };
         while page.count(".ending") == 0 {
             slides.push(slide());

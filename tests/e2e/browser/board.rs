@@ -21,10 +21,11 @@ pub fn settle(page: &Page) {
 /// Finishes the open step with the fewest presses, and calls `look` after each one.
 pub fn solve(page: &Page, lesson: &Lesson, index: usize, look: impl Fn()) {
     let board = quorum_protocols::boards().into_iter().find(|board| board.id == lesson.scenario.protocol);
-    for (press, _) in lesson.game().expect("a game").shortest_way(board.expect("a board"), index).expect("a step") {
+    let way = lesson.game().expect("a game").shortest_way(board.expect("a board"), index).expect("a step");
+    for (nth, (press, _)) in way.into_iter().enumerate() {
         let button = match &press {
             // The level has been decided, and its last letters have arrived by themselves.
-            Press::Move(_) if page.count("[data-action=undo]") == 0 => continue,
+            Press::Move(_) if nth > 0 && page.count("[data-action=undo]") == 0 => continue,
             Press::Move(label) => format!("[data-move='{label}']"),
             Press::Choose(id) => format!("[data-action=why-not], [data-choice={id}]"),
             Press::Point(node) => format!("[data-point={node}]"),

@@ -58,7 +58,7 @@ fn only_the_last_early_tap_counts_and_it_is_not_lost() {
         page.click(".first-screen [data-verb=drop]");
         page.see("[data-verb=drop][aria-busy]");
         page.let_program_arrive();
-        page.see("[data-verb=drop] [data-left='1']");
+        page.see(".budget [data-left='1']");
         page.read("[data-node=c1] .prize", "$60");
     });
 }

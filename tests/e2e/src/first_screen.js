@@ -14,6 +14,7 @@ function copyScreen({ root, programs }) {
   copy.append(...within(document, "#app link:has(+ .screen)").map(link => link.cloneNode()));
   // These are closed, or placed by measuring.
   for (const element of within(copy, "[popover]:not(#game-rules), .threads, .trips")) element.remove();
+  for (const element of within(copy, ".sky")) element.removeAttribute("style");
   for (const element of [copy, ...within(copy, "*")]) {
     element.removeAttribute("popovertarget");
     const href = element.getAttribute("href");

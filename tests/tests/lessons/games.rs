@@ -436,6 +436,9 @@ fn a_level_ends_by_itself_once_no_order_of_deliveries_can_lose_it() {
     assert_eq!((won.saved.moves.len(), won.frames.len()), (8, 5));
     assert_eq!(after(&mut session, Press::Back).saved.moves.len(), 3);
 
+    let mut short = open("invent-paxos", "second-thoughts");
+    assert_eq!(play(&mut short, &["request c2 propose sushi"]).saved.moves.len(), 1);
+
     let (game, board) = game("invent-raft");
     let saved = Saved { step: "split-vote".to_owned(), ..Saved::default() };
     let mut graded = Session::open(board, Opening { is_graded: true, ..Opening::new(game, saved) }).expect("it opens");

@@ -267,8 +267,8 @@ impl Session {
         let mut attempt = self.open.arena.attempt(&saved.moves);
         let is_made = attempt.moves.len() == saved.moves.len();
         let rest = if is_made && !self.is_graded { self.open.arena.formalities(&attempt.moves) } else { Vec::new() };
-        // A single delivery is no chore, and the learner gets to make the winning move.
-        if rest.len() > 1 {
+        // A single delivery is no chore, and at least half of a level's moves are the learner's own.
+        if (2..=attempt.moves.len()).contains(&rest.len()) {
             self.open.formalities = rest.len();
             attempt = self.open.arena.attempt(&[attempt.moves, rest].concat());
         }

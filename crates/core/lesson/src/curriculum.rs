@@ -132,13 +132,13 @@ impl Curriculum {
             let place = format!("units[{index}]");
             check_id(&format!("{place}.id"), &unit.id)?;
             unit.picture.iter().try_for_each(|picture| check_picture(&format!("{place}.picture"), picture))?;
-            if !units.insert(&unit.id) {
+            if !units.insert(unit.id.clone()) {
                 return Err(LessonFault::new(format!("{place}.id"), twice(&unit.id)));
             }
             if unit.lessons.is_empty() {
                 return Err(LessonFault::new(format!("{place}.lessons"), Text::new("index-empty")));
             }
-            if let Some((at, id)) = unit.lessons.iter().enumerate().find(|(_, id)| !seen.insert(*id)) {
+            if let Some((at, id)) = unit.lessons.iter().enumerate().find(|(_, id)| !seen.insert((*id).clone())) {
                 return Err(LessonFault::new(format!("{place}.lessons[{at}]"), twice(id)));
             }
         }
@@ -146,12 +146,12 @@ impl Curriculum {
             self.tracks.iter().enumerate().map(|(index, track)| (format!("tracks[{index}].lessons"), &track.lessons));
         let lists = [("path", &self.path), ("invent", &self.invent), ("optional", &self.optional)];
         for (place, lessons) in tracks.chain(lists.map(|(place, lessons)| (place.to_owned(), lessons))) {
-            if let Some((at, id)) = lessons.iter().enumerate().find(|(_, id)| !seen.contains(id)) {
+            if let Some((at, id)) = lessons.iter().enumerate().find(|(_, id)| !seen.contains(*id)) {
                 let problem = Text::new("index-not-in-unit").with("id", crate::format::quoted(id));
                 return Err(LessonFault::new(format!("{place}[{at}]"), problem));
             }
         }
-        if let Some(id) = self.replaced.iter().flat_map(|(old, new)| [old, new]).find(|id| !seen.contains(id)) {
+        if let Some(id) = self.replaced.iter().flat_map(|(old, new)| [old, new]).find(|id| !seen.contains(*id)) {
             let problem = Text::new("index-not-in-unit").with("id", crate::format::quoted(id));
             return Err(LessonFault::new("replaced", problem));
         }

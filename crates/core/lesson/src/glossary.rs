@@ -125,7 +125,7 @@ impl Glossary {
         for (index, term) in self.terms.iter().enumerate() {
             let at = |name: &str| format!("terms[{index}].{name}");
             check_id(&at("id"), &term.id)?;
-            if !seen.insert(&term.id) {
+            if !seen.insert(term.id.clone()) {
                 return Err(LessonFault::new(at("id"), Text::new("json-twice").with("id", term.id.as_str())));
             }
             check_length(&at("term"), &term.term)?;
