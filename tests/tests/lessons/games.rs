@@ -17,8 +17,15 @@ use serde_json::{Value, json};
 
 use super::{curriculum, file, lesson};
 
-pub const GAMES: [&str; 6] =
-    ["invent-paxos", "invent-raft", "invent-zab", "invent-two-phase-commit", "invent-lock", "invent-ring"];
+pub const GAMES: [&str; 7] = [
+    "invent-paxos",
+    "invent-raft",
+    "invent-zab",
+    "invent-two-phase-commit",
+    "invent-lock",
+    "invent-ring",
+    "raft-at-work",
+];
 
 /// The IDs of all games, including the short ones. `homework.rs` tests the problem sets.
 fn all_games() -> Vec<String> {
@@ -88,7 +95,7 @@ fn games_are_mostly_decisions_and_random_play_rarely_wins() {
         assert!(levels.iter().filter(|level| level.par >= Some(6)).count() >= long, "{id}");
         assert!(levels.iter().filter(|level| level.par.is_none()).count() >= impossible, "{id}");
         assert!(levels[0].random_wins > 0, "{id}: random play does try");
-        for level in &levels[3..] {
+        for level in &levels[if id.starts_with("invent") { 3 } else { 2 }..] {
             assert!(20 * level.random_wins < Stats::RANDOM_GAMES, "{id}: {level:?}");
         }
     }
@@ -208,9 +215,10 @@ fn assert_wins_are_recordings<P: Playable>(id: &str) {
         let Solution::Moves(moves) = game.arena(board, index).expect("a level").solve(&[]) else { continue };
         let choice = game.choice(&level.cluster, &game.options_at(index));
         let scenario = Scenario::with::<P>(&choice, 1);
+        let timing = P::timing(&P::configure(&choice).expect("a cluster"));
         let actions = actions_of::<P>(choice, &level.challenge(), &moves).expect("a level");
         let mut history = History::<P>::new(scenario).expect("a scenario");
-        history.follow(P::TIMING, &actions).unwrap_or_else(|why| panic!("{}: {why:?}", level.id));
+        history.follow(timing, &actions).unwrap_or_else(|why| panic!("{}: {why:?}", level.id));
         for property in level.goal.iter().filter_map(|milestone| milestone.breaks.as_deref()) {
             let verdicts = history.run().verdicts();
             assert!(verdicts.iter().any(|(it, verdict)| it.id == property && !verdict.holds), "{}", level.id);
@@ -226,6 +234,7 @@ fn a_win_is_an_ordinary_run_that_breaks_the_same_property() {
     assert_wins_are_recordings::<TwoPhaseCommit>("invent-two-phase-commit");
     assert_wins_are_recordings::<RedisLock>("invent-lock");
     assert_wins_are_recordings::<HashRing>("invent-ring");
+    assert_wins_are_recordings::<quorum_protocols::raft_complete::RaftComplete>("raft-at-work");
 }
 
 #[test]

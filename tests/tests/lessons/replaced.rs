@@ -19,7 +19,7 @@ fn a_replaced_lesson_leads_to_the_game_of_its_unit() {
     let curriculum = curriculum();
     for (id, game) in &curriculum.replaced {
         let unit = curriculum.units.iter().find(|unit| unit.lessons.contains(id)).expect("it's in a unit");
-        assert!(curriculum.invent.contains(game) && unit.lessons[0] == *game, "{id}");
+        assert!(lesson(game).is_game() && unit.lessons[..2].contains(game), "{id}");
         assert_eq!(curriculum.next(id, Some("consensus")), Some(game.as_str()));
     }
 }

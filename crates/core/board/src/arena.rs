@@ -207,7 +207,8 @@ impl<P: Playable> Play<P> {
 impl<P: Playable> TypedArena<P> {
     fn new(setup: &Setup<'_>) -> Result<Self, Fault> {
         let config = P::configure(&setup.choice).map_err(|bad| Fault::new("cluster", bad.text()))?;
-        let world = World::new(config, P::TIMING);
+        let timing = P::timing(&config);
+        let world = World::new(config, timing);
         let terms = Terms::new(setup, &world)?;
         let set_up = |field, labels| Play::set_up(world.clone(), &terms, setup.is_strict, field, labels);
         let mut start = set_up("start", &setup.challenge.start)?;

@@ -36,11 +36,13 @@ pub enum Verb {
     LetGo,
     /// One tick passes, on a board that has a clock.
     Wait,
+    /// A server's clock loses a few ticks, so its timers run longer.
+    SetBack,
 }
 
 impl Verb {
     /// All verbs, each with its word in levels and in the labels of moves.
-    pub const ALL: [(Self, &str); 14] = [
+    pub const ALL: [(Self, &str); 15] = [
         (Self::Deliver, "deliver"),
         (Self::Drop, "drop"),
         (Self::Interrupt, "interrupt"),
@@ -55,6 +57,7 @@ impl Verb {
         (Self::Heal, "heal"),
         (Self::LetGo, "let-go"),
         (Self::Wait, "wait"),
+        (Self::SetBack, "set-back"),
     ];
 
     /// Its word in [`Verb::ALL`].

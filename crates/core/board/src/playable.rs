@@ -29,11 +29,14 @@ pub trait Playable: LabProtocol {
     /// Then a letter that waits can't stand in the way, and the search skips moves that only get rid of one.
     const IGNORES_WAITING_LETTERS: bool = false;
 
-    /// With bounded timing, the board has a clock, and the verb `wait` lets one tick pass.
-    const TIMING: Timing = Timing::Asynchronous;
-
     /// The ID of the sentence that says that a person's timer has expired. Its argument is `node`.
     const PERSON_TIMES_OUT: &'static str = "board-did-retry";
+
+    /// With bounded timing, the board has a clock, and the verb `wait` lets one tick pass. If its `drift` is 0, the verb
+    /// `set-back` changes a server's clock.
+    fn timing(_config: &Self::Config) -> Timing {
+        Timing::Asynchronous
+    }
 
     /// Which of the [`Playable::LETTERS`] a message is. Variants that send different messages for the same purpose use
     /// the same word, so that an attack on one can be repeated against the other.
@@ -48,7 +51,7 @@ pub trait Playable: LabProtocol {
     }
 
     /// The servers to which a client can take a request now. If the client knows where to send it, that's the client itself.
-    fn takers(_world: &World<Self>, client: NodeId) -> Vec<NodeId> {
+    fn takers(_world: &World<Self>, client: NodeId, _request: &Self::Request) -> Vec<NodeId> {
         vec![client]
     }
 
@@ -72,7 +75,7 @@ pub trait Playable: LabProtocol {
         None
     }
 
-    /// The timers that the verb `timeout` fires on a node, in order. Those that aren't set at their turn are left out.
+    /// The timers that the verb `timeout` fires on a node, in order. Those that can't fire at their turn are left out.
     fn timeout(world: &World<Self>, node: NodeId) -> &'static [Self::Timer];
 
     /// Whether a node's timer would expire if the network were left alone, with nothing in flight.

@@ -21,7 +21,8 @@ pub enum Timing {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields, default)]
 pub struct Bounds {
-    /// A clock gains or loses at most one tick in this many ticks. `None` means that clocks don't drift.
+    /// A clock gains or loses at most one tick in this many ticks. With 0, it can jump by any amount. `None` means that
+    /// clocks don't drift.
     pub drift: Option<u32>,
     /// A message arrives or is lost within this many ticks.
     pub delay: Option<u32>,

@@ -185,7 +185,6 @@ impl<P: Protocol> World<P> {
         let members = P::members(&config);
         // Clocks can slip right at the start of a run, so `ticks_since_slip` starts at the bound.
         let drift = if let Timing::Bounded(Bounds { drift, .. }) = timing { drift } else { None };
-        assert!(drift != Some(0), "a drift of one tick in none bounds nothing: say None for clocks that do not drift");
         for (from, to) in members.pairs() {
             let channel = |from, to| P::channel(&config, from, to);
             assert!(channel(from, to) == channel(to, from), "a channel is the same both ways: {from}, {to}");

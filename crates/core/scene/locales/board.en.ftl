@@ -15,6 +15,8 @@ board-verb-heal = Connect
 board-verb-let-go = Let go
 board-verb-wait = Wait 1 s
 board-did-wait = One second passes.
+board-verb-set-back = Clock −5 s
+board-did-set-back = { $node }’s clock jumps back five seconds.
 board-did-crash-after = { $node } crashes after this step: { $step }
 board-did-deliver = { $from }’s letter reaches { $to }.
 board-did-drop = { $from }’s letter to { $to } is lost.
@@ -49,6 +51,7 @@ board-budget = { $verb ->
         [cut] Cuts
         [heal] Repairs
         [wait] Seconds
+        [set-back] Clock jumps
        *[crash] Crashes
     } left: { $count }
 board-held = Letters wait for “Let go”.

@@ -59,6 +59,7 @@ pub fn boards() -> Vec<AnyBoard> {
         AnyBoard::of::<checkout::Checkout>(),
         AnyBoard::of::<primary_backup::PrimaryBackup>(),
         AnyBoard::of::<quorum_store::QuorumStore>(),
+        AnyBoard::of::<raft_complete::RaftComplete>(),
     ]
 }
 

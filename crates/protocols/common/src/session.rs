@@ -98,6 +98,16 @@ impl<M: StateMachine> Sessions<M> {
         self.sessions.clear();
     }
 
+    /// Loses one client's row, so that its next call counts as new.
+    pub fn forget(&mut self, client: NodeId) {
+        self.sessions.remove(&client);
+    }
+
+    /// The serial number of a client's latest command, with its answer.
+    pub fn session(&self, client: NodeId) -> Option<(Serial, &M::Answer)> {
+        self.sessions.get(&client).map(|session| (session.serial, &session.answer))
+    }
+
     /// The state machine inside.
     pub fn machine(&self) -> &M {
         &self.machine

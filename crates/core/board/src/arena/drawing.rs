@@ -78,7 +78,7 @@ fn buttons<P: Playable>(
         let is_named = permit.seat == Some(seat);
         let width = match (permit.verb, &permit.request) {
             (Verb::Request, Some(request)) if is_named && P::request_on(request).is_none() => {
-                P::takers(&position.world, seat).len().max(1)
+                P::takers(&position.world, seat, request).len().max(1)
             }
             (Verb::Crash | Verb::Wipe | Verb::Timeout, _) => {
                 usize::from(is_named || permit.seat.is_none() && !seat.is_client())

@@ -1,6 +1,6 @@
 //! What a move does to a position. A move is a few of the kernel's actions.
 
-use quorum_kernel::{Action, NodeId, Status, Step, Timing, Trace, TraceEvent, World};
+use quorum_kernel::{Action, ClockSlip, NodeId, Status, Step, Timing, Trace, TraceEvent, World};
 
 use super::{
     journal::{Journal, Mail},
@@ -15,6 +15,9 @@ const TIMER_ROUNDS: usize = 4;
 
 /// The same for a board with a clock, in ticks.
 const TICKS_MAX: usize = 8;
+
+/// How far one move sets a clock back. The verb's button says so.
+const SET_BACK_TICKS: usize = 5;
 
 /// How often waiting letters can be answered by more of them, before a timer gets a turn.
 const WAVES_MAX: usize = 24;
@@ -104,6 +107,9 @@ impl<'a, P: Playable> Mover<'a, P> {
             }
             (Verb::Freeze, Deed::OnNode(node)) => self.apply(&Action::Pause(*node)),
             (Verb::Thaw, Deed::OnNode(node)) => self.apply(&Action::Resume(*node)),
+            (Verb::SetBack, Deed::OnNode(node)) => {
+                (0..SET_BACK_TICKS).for_each(|_| self.apply(&Action::Slip(*node, ClockSlip::Lose)));
+            }
             (_, Deed::OnNode(node)) => self.time_out(*node),
             (verb, Deed::OnLink(a, b)) => {
                 for (from, to) in [(*a, *b), (*b, *a)] {
@@ -223,7 +229,7 @@ impl<'a, P: Playable> Mover<'a, P> {
 
     fn time_out(&mut self, node: NodeId) {
         for timer in P::timeout(&self.position.world, node) {
-            if self.position.world.timers(node).any(|set| set == timer) {
+            if self.position.can_fire(node, timer) {
                 self.apply(&Action::Step(Step::Fire { node, timer: timer.clone() }));
             }
         }
@@ -266,7 +272,7 @@ impl<'a, P: Playable> Mover<'a, P> {
     /// Lets everything arrive, and then lets timers expire one at a time, until nothing changes.
     fn let_go(&mut self) {
         self.deliver_everything();
-        let has_clock = P::TIMING != Timing::Asynchronous;
+        let has_clock = self.position.world.timing() != Timing::Asynchronous;
         for _ in 0..if has_clock { TICKS_MAX } else { TIMER_ROUNDS } {
             let before = self.position.key_without_letters(self.terms);
             self.time_out_all(Self::deliver_everything);

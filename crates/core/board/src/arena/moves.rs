@@ -1,6 +1,6 @@
 //! The one list of a position's moves.
 
-use quorum_kernel::{Action, NodeId, Status, Text, Timing};
+use quorum_kernel::{Action, ClockSlip, NodeId, Status, Text, Timing};
 
 use super::{
     journal::{Journal, Mail},
@@ -74,7 +74,7 @@ fn add<P: Playable>(position: &Position<P>, permit: &Permit<P>, found: &mut dyn 
             }
             // A client with a timer is still waiting for its last answer.
             let is_free = world.node(client).status == Status::Up && world.timers(client).next().is_none();
-            let takers = P::takers(world, client);
+            let takers = P::takers(world, client, request);
             let deed = |server| Deed::Request { client, request: request.clone(), server };
             takers.iter().for_each(|server| found(deed(Some(*server)), is_free));
             if takers.is_empty() {
@@ -89,9 +89,9 @@ fn add<P: Playable>(position: &Position<P>, permit: &Permit<P>, found: &mut dyn 
                 }
             }
         }
-        Verb::Wait => found(Deed::OnNetwork, P::TIMING != Timing::Asynchronous),
+        Verb::Wait => found(Deed::OnNetwork, world.timing() != Timing::Asynchronous),
         Verb::LetGo => found(Deed::OnNetwork, true),
-        Verb::Crash | Verb::Restart | Verb::Wipe | Verb::Timeout | Verb::Freeze | Verb::Thaw => {
+        Verb::Crash | Verb::Restart | Verb::Wipe | Verb::Timeout | Verb::Freeze | Verb::Thaw | Verb::SetBack => {
             for seat in position.seats().filter(|seat| is_named(*seat)) {
                 let node = if seat.is_client() { P::agent(world.config(), seat) } else { seat };
                 let status = world.node(node).status;
@@ -99,6 +99,7 @@ fn add<P: Playable>(position: &Position<P>, permit: &Permit<P>, found: &mut dyn 
                     Verb::Crash | Verb::Wipe => status == Status::Up && (!seat.is_client() || permit.seat.is_some()),
                     Verb::Restart => status == Status::Down,
                     Verb::Thaw => matches!(status, Status::Paused { .. }),
+                    Verb::SetBack => !seat.is_client() && world.refusal(&Action::Slip(node, ClockSlip::Lose)).is_none(),
                     // With a clock, a node that has just woken up can't freeze again in the same tick.
                     Verb::Freeze => {
                         world.refusal(&Action::Pause(node)).is_none() && (seat.is_client() || permit.seat.is_some())

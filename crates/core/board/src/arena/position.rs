@@ -2,7 +2,9 @@
 
 use core::hash::{Hash, Hasher};
 
-use quorum_kernel::{Channel, Condition, Effect, Monitor, NodeId, Shared, StableHasher, Status, Text, Timing, World};
+use quorum_kernel::{
+    Action, Channel, Condition, Effect, Monitor, NodeId, Shared, StableHasher, Status, Step, Text, Timing, World,
+};
 
 use super::{
     journal::Mail,
@@ -120,8 +122,13 @@ impl<P: Playable> Position<P> {
             && !(self.is_queued(mail) && self.letters.iter().any(is_ahead))
     }
 
+    /// Whether a timer is set, and has run long enough if there's a clock.
+    pub fn can_fire(&self, node: NodeId, timer: &P::Timer) -> bool {
+        self.world.refusal(&Action::Step(Step::Fire { node, timer: timer.clone() })).is_none()
+    }
+
     pub fn has_timeout(&self, node: NodeId) -> bool {
-        self.world.timers(node).any(|timer| P::timeout(&self.world, node).contains(timer))
+        P::timeout(&self.world, node).iter().any(|timer| self.can_fire(node, timer))
     }
 
     /// Where a server can crash while it handles a letter: after how many effects, and after which step if the protocol
@@ -145,7 +152,7 @@ impl<P: Playable> Position<P> {
             (node.status, node.state, node.disk, node.unforced_writes).hash(&mut hasher);
             for timer in self.world.timers(node.id) {
                 timer.hash(&mut hasher);
-                if P::TIMING != Timing::Asynchronous {
+                if self.world.timing() != Timing::Asynchronous {
                     self.world.ticks_left(node.id, timer).hash(&mut hasher);
                 }
             }

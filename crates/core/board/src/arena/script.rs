@@ -46,8 +46,9 @@ fn label<P: Playable>(action: &Action<P>, earlier: &[TraceEvent<P>]) -> String {
         Action::Resume(node) => on("resume", node),
         Action::Cut { from, to } => on_link("cut", from, to),
         Action::Heal { from, to } => on_link("heal", from, to),
-        // No move duplicates a message or lets a clock slip.
-        Action::Tick | Action::Duplicate { .. } | Action::Slip(..) => String::new(),
+        // No move sets a clock ahead, or duplicates a message.
+        Action::Slip(node, _) => format!("clock {node} -1ms"),
+        Action::Tick | Action::Duplicate { .. } => String::new(),
     }
 }
 

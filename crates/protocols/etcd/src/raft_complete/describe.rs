@@ -8,7 +8,10 @@ use quorum_kernel::{
 };
 use quorum_raft::{
     complete::{Configured, Disk, Message, Note, Payload, Server},
-    raft::generic::{self, Entry, Role},
+    raft::{
+        ReadCheck,
+        generic::{self, Entry, Role},
+    },
 };
 
 /// The legend of the messages between servers.
@@ -43,10 +46,14 @@ pub fn badge<S: Service>(disk: &Disk<S>) -> Option<Text> {
     (disk.raft.term > 0).then(|| text!("raft-complete-term", term = disk.raft.term))
 }
 
+/// How far a server knows its log to be committed. While it's down, only its snapshot says so.
+pub fn committed<S: Service>(server: Option<&Server<S>>, disk: &Disk<S>) -> u64 {
+    server.map_or(disk.snapshot_index(), |server| server.raft.commit_index)
+}
+
 /// The end of the log. Each box has its entry's term, and a star if it's a configuration.
 pub fn slots<S: Service>(server: Option<&Server<S>>, disk: &Disk<S>) -> Vec<Slot> {
-    let committed = server.map_or(disk.snapshot_index(), |server| server.raft.commit_index);
-    Slot::last_of(disk.raft.log.last_index(), committed, |index| {
+    Slot::last_of(disk.raft.log.last_index(), committed(server, disk), |index| {
         let Entry { term, call } = disk.raft.log.get(index)?;
         let is_configuration = call.as_ref().is_some_and(|call| matches!(call.command, Payload::Configuration(_)));
         Some(format!("{term}{}", if is_configuration { "*" } else { "" }))
@@ -98,10 +105,12 @@ fn base_note<S: Service>(note: &generic::Note<Configured<S>>) -> Text {
         Note::Committed { index, .. } => text!("raft-complete-commits", index),
         Note::Applied { index, entry: applied } => text!("raft-complete-applies", index, entry = entry(applied)),
         Note::Confirming { .. } => text!("raft-complete-confirms"),
-        Note::Read { .. } => text!("raft-complete-confirmed"),
-        Note::ReadWaits { .. } | Note::LeaseStarted | Note::LeaseExpired | Note::Ignored { .. } => {
-            unreachable!("there are no leases")
-        }
+        Note::Read { check: ReadCheck::Round, .. } => text!("raft-complete-confirmed"),
+        Note::Read { .. } => text!("raft-complete-reads-alone"),
+        Note::ReadWaits { .. } => text!("raft-complete-read-waits"),
+        Note::LeaseStarted => text!("raft-complete-lease-starts"),
+        Note::LeaseExpired => text!("raft-complete-lease-expires"),
+        Note::Ignored { candidate } => text!("raft-complete-stays-loyal", candidate),
         Note::RefusedVote { .. } => unreachable!("only the textbook protocol notes this"),
     }
 }

@@ -8,10 +8,12 @@
 //!
 //! The safety properties of Raft's figure 3 and linearizability hold under all faults except the loss of a disk. Leader
 //! Append-Only is an assertion in the leader's handler. A late copy of a request never changes the members again.
+//! With leases, linearizability also needs clocks that don't jump.
 //!
 //! `stable-leader` has to become true while the faults last: if a majority is connected and agrees on who the voters are,
 //! the cluster gets a leader that stays. That takes both PreVote and CheckQuorum.
 
+mod board;
 mod config;
 pub mod describe;
 mod endurance;
@@ -21,6 +23,7 @@ mod searches;
 mod server;
 mod spec;
 mod stability;
+mod store;
 mod view;
 
 use std::{fmt, sync::Arc};
@@ -29,15 +32,16 @@ use quorum_common::{
     client::{self, Replicated, Reply},
     machine::{self, Command},
     replica::{Host, Replica},
-    service::{Never, Store},
+    service::Never,
     session::Call,
 };
 use quorum_kernel::{Effects, Embedding, Input, Kinds, LabelText, Members, NodeId, Protocol};
 use quorum_raft::complete::{self, Change, Complete};
 use serde::Serialize;
 
-pub use config::Config;
+pub use config::{Config, FollowerReads};
 pub use predicate::Predicate;
+pub use store::Store;
 
 use crate::Handler;
 
@@ -128,9 +132,9 @@ impl Protocol for RaftComplete {
         if fx.disk().log.snapshot.is_some() {
             fx.rule("snapshot");
         }
-        let mut server = Server::boot(config, id, Store::default(), fx);
+        let mut server = Server::boot(config, id, config.empty.clone(), fx);
         if config.snapshot_forgets_clients {
-            server.log.raft.machine.service.forget_clients();
+            server.log.raft.machine.service.sessions.forget_clients();
         }
         State::Server(server)
     }

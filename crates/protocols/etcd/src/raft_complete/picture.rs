@@ -1,8 +1,8 @@
 //! The logs side by side, with the entries that change the voters. Each term has a color.
 
-use quorum_common::picture::logs;
+use quorum_common::{log::Index, picture::logs};
 use quorum_kernel::{
-    Arg,
+    Arg, NodeId, World,
     inspect::{Cargo, Item, Picture, PictureInfo, PictureSource},
     text,
 };
@@ -11,7 +11,7 @@ use quorum_raft::{
     raft::generic::Entry,
 };
 
-use super::{Message, RaftComplete, State, Store};
+use super::{Message, RaftComplete, State, Store, describe};
 
 pub const PICTURE: PictureInfo<RaftComplete> = PictureInfo { draw, cargo };
 
@@ -29,15 +29,17 @@ fn item(Entry { term, call }: &Entry<Configured<Store>>) -> Item {
     Item { detail: own.detail.or(Some(text!("raft-complete-term", term))), color: *term as u32, ..own }
 }
 
+/// What a server has at an index of its log.
+pub fn entry(world: &World<RaftComplete>, id: NodeId, index: Index) -> Item {
+    let (node, snapshot) = (world.node(id), text!("raft-complete-picture-snapshot"));
+    let server = node.state.and_then(State::server).map(|server| &server.log);
+    let item = node.disk.log.raft.log.get(index).map_or(Item { words: snapshot, ..Item::new(Item::SNAPSHOT) }, item);
+    item.final_if(index <= describe::committed(server, &node.disk.log))
+}
+
 fn draw(&PictureSource { world, .. }: &PictureSource<'_, RaftComplete>) -> Picture {
     let ends: Vec<_> = world.servers().map(|node| (node.id, node.disk.log.raft.log.last_index())).collect();
-    logs(&ends, &|id, index| {
-        let node = world.node(id);
-        let server = node.state.and_then(State::server);
-        let committed = server.map_or(node.disk.log.snapshot_index(), |server| server.log.raft.commit_index);
-        let snapshot = || Item { words: text!("raft-complete-picture-snapshot"), ..Item::new(Item::SNAPSHOT) };
-        node.disk.log.raft.log.get(index).map_or_else(snapshot, item).final_if(index <= committed)
-    })
+    logs(&ends, &|id, index| entry(world, id, index))
 }
 
 fn cargo(message: &Message) -> Cargo {

@@ -50,6 +50,12 @@ pub enum Predicate {
         /// The key's value, or `null` if it has none.
         value: Option<String>,
     },
+    /// A client's last read has returned this value.
+    Read {
+        client: NodeId,
+        /// The value, or `null` if the key had none.
+        value: Option<String>,
+    },
 }
 
 impl ProtocolCondition<RaftComplete> for Predicate {
@@ -75,6 +81,9 @@ impl ProtocolCondition<RaftComplete> for Predicate {
             }
             Predicate::Value { node, key, value } => {
                 servers.any(|(id, _, server)| id == *node && server.service().machine().has(key, value.as_deref()))
+            }
+            Predicate::Read { client, value } => {
+                monitor.ghost("linearizable").is_some_and(|ghost| ghost.copy.has_read(*client, value.as_deref()))
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Budget, Fault, Mutant, SearchPlan};
 
-use super::Config;
+use super::{Config, FollowerReads};
 
 pub const VARIANTS: &[Mutant<Config>] = &[
     Mutant::new("changes-before-commit", "leader-completeness", TWO_CHANGES, |config| {
@@ -20,6 +20,17 @@ pub const VARIANTS: &[Mutant<Config>] = &[
     Mutant::new("repeats-changes", "changes-once", LATE_COPY, |config| config.log.bugs.repeats_changes = true),
     Mutant::new("waits-for-old-entries", "leader-completeness", NOTHING_INHERITED, |config| {
         config.log.bugs.waits_for_old_entries = true;
+    }),
+    Mutant::new("follower-reads", "linearizable", BEHIND, |config| config.follower_reads = FollowerReads::Always),
+    Mutant::new("idle-follower-reads", "linearizable", BEHIND, |config| config.follower_reads = FollowerReads::IfIdle),
+    Mutant::new("installs-any-snapshot", "leader-completeness", LATE_SNAPSHOT, |config| {
+        (config.log.bugs.installs_old_snapshots, config.log.bugs.snapshot_ends_log) = (true, true);
+    }),
+    Mutant::new("snapshot-ends-log", "leader-completeness", LATE_SNAPSHOT, |config| {
+        config.log.bugs.snapshot_ends_log = true;
+    }),
+    Mutant::new("one-follower-is-enough", "stable-leader", LAST_FOLLOWER, |config| {
+        config.log.bugs.one_follower_is_enough = true;
     }),
 ];
 
@@ -106,5 +117,35 @@ const LATE_COPY: SearchPlan = SearchPlan {
     options: &[("voters", 1)],
     requests: &["c1 remove n2"],
     start: "fire n1 election; invoke c1 add-learner n2; duplicate c1>n1 Request#1; deliver c1>n1 Request#1",
+    ..SearchPlan::NEW
+};
+
+/// n2 has missed a write that's confirmed.
+const BEHIND: SearchPlan = SearchPlan {
+    requests: &["c2 get x"],
+    budget: fires(1),
+    start: "fire n1 election; settle; fire n1 heartbeat; settle; cut n1|n2; invoke c1 put x 1; settle",
+    ..SearchPlan::NEW
+};
+
+/// n3 has confirmed an entry that only n1 has too. A snapshot that ends before it is still on its way.
+const LATE_SNAPSHOT: SearchPlan = SearchPlan {
+    options: &[("pre-vote", 0), ("check-quorum", 0), ("snapshot-every", 2), ("kept-entries", 0)],
+    budget: fires(1),
+    start: "
+        fire n1 election; settle; invoke c1 put x 1; deliver c1>n1 Request#1; invoke c2 put x 2; deliver c2>n1 Request#1
+        deliver n1>n2 AppendEntries#2; deliver n2>n1 AppendResponse#2; cut n1|n2
+        fire n1 heartbeat; deliver n1>n3 AppendEntries#4; deliver n3>n1 AppendResponse#2
+        deliver n1>n3 AppendEntries#2; deliver n1>n3 AppendEntries#3; deliver n3>n1 AppendResponse#4; crash n1
+    ",
+    ..SearchPlan::NEW
+};
+
+/// The leader of four voters only reaches n2, which keeps the other two from electing another one.
+const LAST_FOLLOWER: SearchPlan = SearchPlan {
+    servers: 4,
+    options: &[("voters", 4)],
+    start: "fire n1 election; settle; cut n1|n3; cut n1|n4",
+    property: Some("stable-leader"),
     ..SearchPlan::NEW
 };

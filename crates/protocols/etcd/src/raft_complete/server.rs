@@ -2,11 +2,15 @@
 
 use std::sync::Arc;
 
-use quorum_common::{client::Reply, service::Executed, session::Call};
+use quorum_common::{
+    client::Reply,
+    service::{Executed, Service},
+    session::Call,
+};
 use quorum_kernel::Input;
 use quorum_raft::complete::{Complete, Stage};
 
-use super::{Answer, Handler, Message, RaftComplete, Request, Server, Timer};
+use super::{Answer, FollowerReads, Handler, Message, RaftComplete, Request, Server, Timer};
 
 impl Handler<'_, '_, RaftComplete, Server> {
     pub(super) fn step(&mut self, input: Input<RaftComplete>) {
@@ -34,7 +38,11 @@ impl Handler<'_, '_, RaftComplete, Server> {
             self.fx.send(task.client, Message::Reply(Reply::done(task.serial, answer)));
         }
         assert!(self.disk().log.raft.term >= term, "a server's term never goes down");
-        assert!(self.state.applied() >= applied, "not even a snapshot takes the store back to an earlier entry");
+        let goes_back = self.config.log.bugs.installs_old_snapshots;
+        assert!(
+            self.state.applied() >= applied || goes_back,
+            "not even a snapshot takes the store back to an earlier entry"
+        );
         self.assert_invariants();
     }
 
@@ -55,7 +63,19 @@ impl Handler<'_, '_, RaftComplete, Server> {
         self.fx.rule("request");
         let config = self.config;
         let id = self.id;
+        let reads_alone = match config.follower_reads {
+            FollowerReads::Never => false,
+            FollowerReads::IfIdle => self.state.applied() == self.disk().log.raft.log.last_index(),
+            FollowerReads::Always => true,
+        };
         match command {
+            Request::Store(command)
+                if reads_alone
+                    && !self.state.leads()
+                    && let Some(answer) = self.state.service().read(command) =>
+            {
+                self.fx.send(client, Message::Reply(Reply::done(serial, Answer::Store(answer))));
+            }
             _ if !self.state.leads() => {
                 self.fx.send(client, Message::Reply(Reply::not_leader(serial, self.state.leader())));
             }

@@ -6,19 +6,21 @@ use quorum_common::{
     linearizable::{self, SingleCopy},
     log::Log,
     property::{self, always, notes, property},
-    service::Store,
     session::{Call, Serial},
     terms::Term,
 };
 use quorum_kernel::{FaultModel, Mode, NodeId, Property, Shared, Spec, Text, TraceEvent, World, text};
 use quorum_raft::{
     complete::{self, Configuration, Configured, Payload},
-    raft::generic::{self, Entry},
+    raft::{
+        Reads,
+        generic::{self, Entry},
+    },
 };
 use serde::Serialize;
 
 use super::{
-    Note, RaftComplete, Request, Write, describe,
+    Note, RaftComplete, Request, Store, Write, describe,
     stability::{self, Calm},
 };
 
@@ -28,7 +30,7 @@ pub struct Facts {
     leaders: BTreeMap<Term, NodeId>,
     /// The entries that were applied, each with the term in which that first happened.
     committed: Log<(Entry<Configured<Store>>, Term)>,
-    copy: SingleCopy<Request>,
+    pub(super) copy: SingleCopy<Request>,
     pub(super) calm: Calm,
     /// The last configuration that was applied, and the serial number of each client's last change.
     configuration: Option<Configuration>,
@@ -57,11 +59,17 @@ static PROPERTIES: &[Property<RaftComplete>] = &[
     always("log-matching", log_matching, |_, _| text!("raft-complete-logs-match")),
     always("leader-completeness", leader_completeness, committed_upto),
     always("state-machine-safety", state_machine_safety, committed_upto),
-    always(
-        "linearizable",
-        |ghost, _, happened| linearizable::fold(ghost, happened, |facts: &mut Facts| &mut facts.copy),
-        |ghost, _| ghost.copy.detail(text!("raft-complete-answers-fit")),
-    ),
+    Property {
+        // A lease needs clocks that keep time, and servers that don't pause.
+        fault_model: |config| {
+            Some(FaultModel { timing: config.log.raft.reads != Reads::Lease, ..FaultModel::ALL_BUT_WIPE })
+        },
+        ..always(
+            "linearizable",
+            |ghost, _, happened| linearizable::fold(ghost, happened, |facts: &mut Facts| &mut facts.copy),
+            |ghost, _| ghost.copy.detail(text!("raft-complete-answers-fit")),
+        )
+    },
     Property {
         fault_model: |config| (config.log.pre_vote && config.log.check_quorum).then_some(FaultModel::ALL_BUT_WIPE),
         ..property(

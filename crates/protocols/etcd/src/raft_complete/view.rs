@@ -4,15 +4,18 @@ use std::ops::RangeInclusive;
 
 use quorum_common::{client::running, machine};
 use quorum_kernel::{
-    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan, Setting,
-    Text, World,
+    BadChoice, CaseTable, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan,
+    Setting, Text, World,
     inspect::{Board, BoardRow, Cell, Face, PictureInfo, Slot},
     operation::Meaning,
     text,
 };
-use quorum_raft::complete::{Change, Configuration};
+use quorum_raft::{
+    complete::{Change, Configuration},
+    raft,
+};
 
-use super::{Answer, Config, Disk, Note, Predicate, RaftComplete, Request, State, config, describe, searches};
+use super::{Answer, Config, Disk, Note, Predicate, RaftComplete, Request, State, config, describe, searches, store};
 
 impl LabProtocol for RaftComplete {
     const ID: &'static str = "raft-complete";
@@ -21,8 +24,13 @@ impl LabProtocol for RaftComplete {
     const SERVERS: RangeInclusive<u8> = 1..=7;
     const DEFAULT_SIZE: Members = Members { servers: 5, clients: 1 };
     const SETTINGS: &'static [Setting] = config::SETTINGS;
-    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
-        &[&[("voters", 5), ("snapshot-every", 1)], &[("pre-vote", 0)], &[("check-quorum", 0)]];
+    const CASES: &'static [CaseTable] = &[raft::READ, store::SERIAL];
+    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[
+        &[("voters", 5), ("snapshot-every", 1)],
+        &[("pre-vote", 0)],
+        &[("check-quorum", 0)],
+        &[("lease", 1), ("kept-entries", 0)],
+    ];
     const MUTANTS: &'static [Mutant<Config>] = searches::VARIANTS;
     const SWEPT_REQUESTS: &'static [&'static str] = &["cas x 1 4", "delete x"];
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
@@ -50,7 +58,7 @@ impl LabProtocol for RaftComplete {
 }
 
 /// A running server's latest configuration.
-fn configuration(node: &NodeRef<'_, RaftComplete>) -> Option<Configuration> {
+pub fn configuration(node: &NodeRef<'_, RaftComplete>) -> Option<Configuration> {
     Some(node.state?.server()?.log.raft.configuration(&node.disk.log.raft.log))
 }
 
@@ -58,11 +66,11 @@ impl Inspect for RaftComplete {
     const TEXTS: &'static str = "raft-complete";
     const RULES: &'static [Rule] = &[
         Rule::new("log", &[]),
-        Rule::new("request", &[]),
+        Rule::new("request", &["follower-reads", "idle-follower-reads"]),
         Rule::new("ask", &[]),
         Rule::new("pre-vote", &["prevote-reply-has-own-term"]),
         Rule::new("stay", &[]),
-        Rule::new("check-quorum", &[]),
+        Rule::new("check-quorum", &["one-follower-is-enough"]),
         Rule::new(
             "change",
             &["changes-before-commit", "overlapping-changes", "repeats-changes", "waits-for-old-entries"],
@@ -71,7 +79,7 @@ impl Inspect for RaftComplete {
         Rule::new("leave", &[]),
         Rule::new("transfer", &[]),
         Rule::new("snapshot", &["snapshot-forgets-clients"]),
-        Rule::new("install", &[]),
+        Rule::new("install", &["installs-any-snapshot", "snapshot-ends-log"]),
         Rule::new("client", &[]),
     ];
     const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);

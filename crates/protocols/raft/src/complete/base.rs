@@ -99,7 +99,10 @@ fn embedding<S: Service, const TRANSFER: bool>() -> Embedding<Complete<S>, Base<
         timer: |timer| match timer {
             raft::Timer::Election => Timer::Election,
             raft::Timer::Heartbeat => Timer::Heartbeat,
-            _ => unreachable!("there are no leases"),
+            raft::Timer::Lease => Timer::Lease,
+            raft::Timer::Renewal => Timer::Renewal,
+            raft::Timer::Promise => Timer::LeaderLease,
+            raft::Timer::Retry => unreachable!("the host has the clients"),
         },
     }
 }

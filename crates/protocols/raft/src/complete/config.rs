@@ -41,6 +41,12 @@ pub struct Bugs {
     pub waits_for_old_entries: bool,
     /// With `index_before_apply`: only the second write is forced. The first one can still reach the disk alone.
     pub flushes_together: bool,
+    /// A follower installs a snapshot that's older than its own state machine.
+    pub installs_old_snapshots: bool,
+    /// A follower that installs a snapshot deletes the entries after it, although they match the leader's.
+    pub snapshot_ends_log: bool,
+    /// CheckQuorum keeps a leader as long as any follower answers.
+    pub one_follower_is_enough: bool,
 }
 
 impl Config {

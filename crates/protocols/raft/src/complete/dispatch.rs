@@ -12,6 +12,10 @@ impl<S: Service> Handler<'_, '_, S> {
     pub(super) fn start(&mut self) {
         self.restore_snapshot();
         self.base(|base| base.reset_election_timer());
+        // The server could have promised a lease right before it crashed.
+        if self.own_term() > 0 {
+            self.base(|base| base.promise());
+        }
     }
 
     pub(super) fn step(&mut self, input: Input<Complete<S>>) {
@@ -23,6 +27,8 @@ impl<S: Service> Handler<'_, '_, S> {
             Input::Timer(Timer::LeaderLease) => self.fx.rule("stay"),
             Input::Timer(Timer::Quorum) => self.check_quorum(),
             Input::Timer(Timer::Transfer) => self.abort_transfer(),
+            Input::Timer(Timer::Lease) => self.base(|base| base.lease_expired()),
+            Input::Timer(Timer::Renewal) => self.base(|base| base.renewal_expired()),
             Input::Disconnected(_) => unreachable!("the channels between servers aren't FIFO"),
         }
         self.finish_step();

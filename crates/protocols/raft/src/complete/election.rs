@@ -120,7 +120,9 @@ impl<S: Service> Handler<'_, '_, S> {
     pub(super) fn check_quorum(&mut self) {
         self.fx.rule("check-quorum");
         let silent = self.state.leading.expect("only a leader checks its quorum").silent;
-        if self.configuration().voters.agree(|id| !silent.contains(id)) {
+        let voters = self.configuration().voters;
+        let has_follower = || voters.all().without(self.id).iter().any(|id| !silent.contains(id));
+        if voters.agree(|id| !silent.contains(id)) || self.config.bugs.one_follower_is_enough && has_follower() {
             return self.await_quorum();
         }
         self.fx.note(Note::LostQuorum);

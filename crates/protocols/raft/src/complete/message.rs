@@ -66,6 +66,10 @@ pub enum Timer {
     Quorum = 3,
     /// A leader gives up on a transfer.
     Transfer = 4,
+    /// A leader's lease for reads expires.
+    Lease = 5,
+    /// The lease that it has asked for would expire now.
+    Renewal = 6,
 }
 
 /// What a server tells people who watch the run.

@@ -21,7 +21,7 @@
 //!
 //! - New members come from the cluster's spare servers. A voter counts at once, so add it as a learner first.
 //! - A snapshot is one message and one write. There are no chunks and no flow control.
-//! - Reads use ReadIndex, never a lease.
+//! - Reads use ReadIndex. With leases, there's no leadership transfer.
 //! - A removed server can miss the news that its removal is committed. It then keeps asking for votes, and without PreVote
 //!   and CheckQuorum, that deposes each new leader (§4.2.3).
 

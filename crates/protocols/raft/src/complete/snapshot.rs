@@ -68,9 +68,14 @@ impl<S: Service> Handler<'_, '_, S> {
         let prev_log_term = snapshot.last.term;
         self.base(|base| base.update_term(term));
         // An old leader's snapshot is refused below. One with nothing new would take the state machine back.
-        if term == self.own_term() && !self.state.raft.leads() && index > self.state.raft.commit_index {
+        let is_new = index > self.state.raft.commit_index || self.config.bugs.installs_old_snapshots;
+        if term == self.own_term() && !self.state.raft.leads() && is_new {
             self.fx.rule("install");
+            // This keeps matching entries after the snapshot, because the leader can have counted them (§5.1).
             self.fx.force(Write::Install(snapshot));
+            if self.config.bugs.snapshot_ends_log {
+                self.fx.force(Write::Raft(generic::Write::Log { keep: index, entries: Entries::NONE }));
+            }
             self.restore_snapshot();
             self.fx.note(Note::Installed { index });
         }

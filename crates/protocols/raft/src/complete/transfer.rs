@@ -4,12 +4,16 @@ use quorum_common::{service::Service, terms::Term};
 use quorum_kernel::NodeId;
 
 use super::{Message, Note, Timer, base::Handler};
-use crate::raft::generic::Role;
+use crate::raft::{Reads, generic::Role};
 
 impl<S: Service> Handler<'_, '_, S> {
-    /// Step 1: stops taking commands. Returns `false` if the target isn't a voter.
+    /// Step 1: stops taking commands. Returns `false` if the target isn't a voter, or if there are leases, which its
+    /// early election would break (§6.4.1).
     pub(super) fn start_transfer(&mut self, target: NodeId) -> bool {
         self.fx.rule("transfer");
+        if self.config.raft.reads == Reads::Lease {
+            return false;
+        }
         let is_voter = self.configuration().voters.incoming().contains(target);
         if is_voter
             && target != self.id

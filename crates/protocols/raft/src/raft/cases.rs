@@ -1,4 +1,5 @@
-//! The vote and the commit as tables of cases. Raft's own rules are in `election.rs` and `replication.rs`.
+//! The vote, the commit and reads as tables of cases. Raft's own rules are in `election.rs`, `replication.rs` and
+//! `reads.rs`.
 
 use quorum_common::{service::Service, voters::Voters};
 use quorum_kernel::{CaseTable, Options};
@@ -36,15 +37,48 @@ const COMMIT: CaseTable = CaseTable {
     max: 1,
 };
 
+/// Whether a leader answers a read, by whether it has committed an entry from its term, and then by [`Heard`]. Only the
+/// complete Raft has this table.
+pub const READ: CaseTable = CaseTable {
+    cases: &[
+        "read-new-before",
+        "read-new-late",
+        "read-new-after",
+        "read-settled-before",
+        "read-settled-late",
+        "read-settled-after",
+    ],
+    max: 1,
+};
+
+/// When a quorum has last answered a leader, compared with a read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Heard {
+    Before,
+    /// After the read, but to heartbeats from before it.
+    Late,
+    After,
+}
+
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Cases {
     vote: [Option<bool>; 9],
     commit: [Option<bool>; 6],
+    read: [Option<bool>; 6],
 }
 
 impl Cases {
     pub(super) fn of(options: &Options) -> Self {
-        Self { vote: VOTE.read(options, &[false, true]), commit: COMMIT.read(options, &[false, true]) }
+        Self { vote: VOTE.read(options, &[false, true]), commit: COMMIT.read(options, &[false, true]), read: [None; 6] }
+    }
+
+    /// The cases of [`READ`].
+    pub fn of_reads(options: &Options) -> Self {
+        Self { read: READ.read(options, &[false, true]), ..Self::default() }
+    }
+
+    pub(super) fn read(&self, has_committed: bool, heard: Heard) -> Option<bool> {
+        self.read[3 * usize::from(has_committed) + heard as usize]
     }
 
     /// Decides the cases of the vote that are still open. 1 is a vote.

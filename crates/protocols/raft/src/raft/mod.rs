@@ -87,6 +87,7 @@ use quorum_common::{
 };
 use quorum_kernel::{Effects, Members, Protocol};
 
+pub use cases::{Cases, READ};
 pub use config::{Config, DRIFT, Reads};
 pub use log::{Index, LogEnd, Term};
 pub use message::{AppendResponse, Appended, ReadCheck, RequestVote, Timer, Vote};

@@ -10,7 +10,8 @@ use quorum_common::{
 use quorum_kernel::NodeId;
 
 use super::{
-    AppendResponse, ReadCheck, Reads, Round, Timer,
+    AppendResponse, IfUsed, ReadCheck, Reads, Round, Timer,
+    cases::Heard,
     dispatch::Handler,
     generic::{Deployment, Note, Role, WaitingRead},
 };
@@ -24,14 +25,15 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         }
         let client = call.client;
         let knows_commit_index = self.knows_commit_index();
+        let skips_round = self.skips_round();
         // A server that isn't the leader redirects the client, as it does for any other command.
         let Role::Leader(leader) = &mut self.state.role else { return self.request(call) };
         if leader.reads.0.waiting.iter().any(|read| read.call == call) {
             // The voters can have changed since, so that no more answers are needed.
             return self.answer_waiting_reads();
         }
-        if leader.reads.0.lease || self.config.bugs.skips_confirmation {
-            leader.reads.0.waiting.push(WaitingRead { call, round: 0 });
+        if leader.reads.0.lease || skips_round {
+            leader.reads.0.waiting.push(WaitingRead { call, round: 0, heard: IfUsed::default() });
             if !knows_commit_index {
                 self.fx.note(Note::ReadWaits { client });
             }
@@ -39,7 +41,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
             // "It issues a new round of heartbeats and waits for their acknowledgments from a majority of the cluster"
             // (§6.4, step 3). An earlier round won't do, because a newer leader could have been elected since.
             let round = leader.start_round(self.id);
-            leader.reads.0.waiting.push(WaitingRead { call, round });
+            leader.reads.0.waiting.push(WaitingRead { call, round, heard: IfUsed::default() });
             self.fx.note(Note::Confirming { client });
             self.heartbeat();
         }
@@ -49,6 +51,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     /// Counts a follower's answer for its round. Even a follower that rejects the entries accepts the leader.
     pub fn round_acknowledged(&mut self, from: NodeId, response: AppendResponse) {
         let is_current = response.term == self.term();
+        let has_cases = self.case(Heard::Late).is_some();
         // Only a leader has reads to confirm, and only an answer from its own term confirms that it still leads.
         let Role::Leader(leader) = &mut self.state.role else { return };
         if is_current {
@@ -59,6 +62,9 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
             let round = if self.config.bugs.counts_late_answers { latest } else { response.round };
             let progress = leader.progress_of(from);
             progress.round = progress.round.max(round);
+            for read in leader.reads.0.waiting.iter_mut().filter(|_| has_cases) {
+                read.heard.0 = read.heard.0.with(from);
+            }
             self.maybe_extend_lease();
             self.answer_waiting_reads();
         }
@@ -70,23 +76,45 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         self.disk().log.term_at(self.state.commit_index) == Some(self.term()) || self.config.bugs.reads_before_commit
     }
 
+    /// Whether a learner's table answers a read in this case, if there's such a table.
+    fn case(&self, heard: Heard) -> Option<bool> {
+        if P::IS_TEXTBOOK { None } else { self.config.cases.read(self.knows_commit_index(), heard) }
+    }
+
+    fn skips_round(&self) -> bool {
+        self.config.bugs.skips_confirmation || self.case(Heard::Before) == Some(true)
+    }
+
     /// Answers the reads that have waited long enough. A server applies entries in the step that commits them, so its
     /// state machine has always reached the `readIndex` of steps 2 and 4 (§6.4).
     fn answer_waiting_reads(&mut self) {
-        let voters = self.voters();
-        let knows_commit_index = self.knows_commit_index();
-        while knows_commit_index
+        while let Some(at) = self.first_ready_read()
             && let Role::Leader(leader) = &mut self.state.role
-            && let Some(at) = leader.reads.0.waiting.iter().position(|read| leader.is_confirmed_by(read.round, voters))
         {
-            let WaitingRead { call, round } = leader.reads.0.waiting.remove(at);
+            let WaitingRead { call, round, .. } = leader.reads.0.waiting.remove(at);
             let check = match round {
-                0 if self.config.bugs.skips_confirmation => ReadCheck::Unchecked,
+                _ if self.skips_round() => ReadCheck::Unchecked,
                 0 => ReadCheck::Lease,
                 _ => ReadCheck::Round,
             };
             self.answer_read(&call, check);
         }
+    }
+
+    fn first_ready_read(&self) -> Option<usize> {
+        let Role::Leader(leader) = &self.state.role else { return None };
+        leader.reads.0.waiting.iter().position(|read| {
+            let voters = self.voters();
+            let is_confirmed = leader.is_confirmed_by(read.round, voters);
+            let by_the_paper = is_confirmed && self.knows_commit_index();
+            let heard = match () {
+                () if read.round == 0 && self.skips_round() => Heard::Before,
+                () if is_confirmed => Heard::After,
+                () if voters.agree(|id| id == self.id || read.heard.0.contains(id)) => Heard::Late,
+                () => Heard::Before,
+            };
+            self.case(heard).unwrap_or(by_the_paper)
+        })
     }
 
     fn answer_read(&mut self, call: &Call<S::Command>, check: ReadCheck) {

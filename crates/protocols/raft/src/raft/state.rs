@@ -11,7 +11,11 @@ use quorum_kernel::{NodeId, Renaming};
 use serde::{Serialize, Serializer};
 
 use super::log::Index;
-use quorum_common::{service::Service, session::Call, voters::Voters};
+use quorum_common::{
+    service::Service,
+    session::Call,
+    voters::{Servers, Voters},
+};
 
 /// A server's memory.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -124,6 +128,9 @@ pub struct WaitingRead<S: Service> {
     pub call: Arc<Call<S::Command>>,
     /// The round that a majority has to acknowledge first, or 0 if the read doesn't need one.
     pub round: Round,
+    /// The servers that have answered any heartbeat since, if a table of cases asks for that.
+    #[serde(skip)]
+    pub heard: IfUsed<Servers>,
 }
 
 /// A field that only some settings use. While it has its default value, it isn't shown or hashed. So it doesn't change

@@ -17,8 +17,11 @@ impl Playable for RedisLock {
         &["look", "set", "answer", "expire", "renew", "renewed", "delete", "copy", "read", "value", "write", "written"];
     const IGNORES_WAITING_LETTERS: bool = true;
     const REMEMBERED: &'static [&'static str] = &["exclusion"];
-    const TIMING: Timing = Timing::Bounded(Bounds { drift: None, delay: None, pause: None });
     const PERSON_TIMES_OUT: &'static str = "locks-board-did-write";
+
+    fn timing(_: &Self::Config) -> Timing {
+        Timing::Bounded(Bounds::default())
+    }
 
     fn letter(message: &Message) -> &'static str {
         match message {

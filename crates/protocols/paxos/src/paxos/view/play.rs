@@ -37,7 +37,7 @@ impl Playable for Paxos {
         NodeId::server((client.number() - 1) % config.proposers + 1)
     }
 
-    fn takers(world: &World<Self>, client: NodeId) -> Vec<NodeId> {
+    fn takers(world: &World<Self>, client: NodeId, _: &Self::Request) -> Vec<NodeId> {
         vec![Self::agent(world.config(), client)]
     }
 

@@ -7,7 +7,7 @@ use quorum_kernel::{
     text,
 };
 
-use crate::raft::{Entry, Follower, Message, Raft, Role, State};
+use crate::raft::{Entry, Follower, Index, Message, Raft, Role, State};
 
 pub const PICTURE: PictureInfo<Raft> = PictureInfo { draw, cargo };
 
@@ -19,22 +19,26 @@ fn item(Entry { term, call }: &Entry) -> Item {
     Item { detail: Some(text!("raft-term", term)), color: *term as u32, ..item }
 }
 
+/// What a server has at an index of its log. The game's table draws the same.
+pub fn entry(world: &World<Raft>, id: NodeId, index: Index) -> Option<Item> {
+    let node = world.node(id);
+    // The commit index is only in memory, so a server that's down doesn't have one.
+    let committed = node.state.and_then(State::server).map_or(0, |server| server.commit_index);
+    let item = item(node.disk.log.get(index)?).final_if(index <= committed);
+    Some(if world.config().shows_terms() { item } else { Item { detail: None, ..item } })
+}
+
 fn draw(&PictureSource { world, .. }: &PictureSource<'_, Raft>) -> Picture {
     let ends: Vec<_> = world.servers().map(|node| (node.id, node.disk.log.last_index())).collect();
-    let mut picture = logs(&ends, &|id, index| {
-        let node = world.node(id);
-        // The commit index is only in memory, so a server that's down doesn't have one.
-        let committed = node.state.and_then(State::server).map_or(0, |server| server.commit_index);
-        let item = item(node.disk.log.get(index).expect("this log is never compacted")).final_if(index <= committed);
-        if world.config().shows_terms() { item } else { Item { detail: None, ..item } }
-    });
+    let mut picture = logs(&ends, &|id, index| entry(world, id, index).expect("this log is never compacted"));
     if let Picture::Logs { logs, .. } = &mut picture {
-        logs.iter_mut().for_each(|log| log.status = status(world, log.node));
+        logs.iter_mut().for_each(|log| log.status = standing(world, log.node, true));
     }
     picture
 }
 
-fn status(world: &World<Raft>, id: NodeId) -> Option<Text> {
+/// Where a running server stands in an election, unless it leads. A game doesn't give away the `reason` for a vote.
+pub fn standing(world: &World<Raft>, id: NodeId, reason: bool) -> Option<Text> {
     let (node, bugs) = (world.node(id), &world.config().bugs);
     Some(match (&node.state?.server()?.role, node.disk.voted_for) {
         (Role::Leader(_), _) => return None,
@@ -47,7 +51,7 @@ fn status(world: &World<Raft>, id: NodeId) -> Option<Text> {
             let earlier = |id| world.node(id).disk.log.iter().rfind(|entry| entry.term < node.disk.term);
             let [own, theirs] = [id, candidate].map(|id| earlier(id).map_or(0, |entry| entry.term));
             // §5.4.1: the later last term wins, however many copies an entry has.
-            if 0 < own && own < theirs && !world.config().cases.ignores_last_term() {
+            if reason && 0 < own && own < theirs && !world.config().cases.ignores_last_term() {
                 text!("raft-picture-voted-later", candidate, own, theirs)
             } else {
                 text!("raft-picture-voted", candidate)

@@ -37,7 +37,7 @@ impl Playable for Raft {
         }
     }
 
-    fn takers(world: &World<Self>, _: NodeId) -> Vec<NodeId> {
+    fn takers(world: &World<Self>, _: NodeId, _: &Self::Request) -> Vec<NodeId> {
         let has_no_leader = world.config().bugs.no_leader.is_some();
         running(world).filter(|(.., server)| has_no_leader || server.leads()).map(|(id, ..)| id).collect()
     }

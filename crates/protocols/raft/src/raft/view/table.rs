@@ -1,9 +1,10 @@
 //! Raft's logs side by side, as in figure 8 of the paper. An index is a seat, and an answer is a ticket for it.
 
 use quorum_board::table::{Cell, CellState, Column, Mood, Person, Row, Table, Token};
-use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
+use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::ItemState, text};
 
-use crate::raft::{Disk, Entry, Follower, Index, Note, Raft, Role, Server, State};
+use super::picture;
+use crate::raft::{Disk, Entry, Index, Note, Raft, Server, State};
 
 /// The table has at least this many rows, so that it doesn't change its shape with the first moves.
 const ROWS_MIN: Index = 2;
@@ -81,30 +82,14 @@ fn column(world: &World<Raft>, past: &[TraceEvent<Raft>], node: NodeId, seats: i
             state: if entry.is_some() { CellState::Filled } else { CellState::Empty },
             token: entry.map(token),
             was: earlier.iter().rev().filter_map(|disk| disk.log.get(seat)).find(|old| Some(*old) != entry).map(token),
-            is_final: entry.is_some() && server.is_some_and(|server| seat <= server.commit_index),
+            is_final: picture::entry(world, node, seat).is_some_and(|item| item.state == ItemState::Final),
         }
     };
-    let status = match (server.map(|server| &server.role), disk.voted_for) {
-        _ if config.bugs.no_leader.is_some() => None,
-        (None, _) => None,
-        (Some(Role::Leader(_)), _) => Some(text!("raft-board-is-leader")),
-        (Some(Role::Candidate(own)), _) => {
-            Some(text!("raft-board-is-candidate", votes = own.votes.len(), needed = config.majority()))
-        }
-        (Some(Role::Follower(Follower { leader: None })), Some(candidate)) if candidate != node => {
-            Some(text!("raft-board-is-voter", candidate))
-        }
-        (Some(Role::Follower(_)), _) => Some(text!("raft-board-is-follower")),
-    };
+    let is_leader = server.is_some_and(Server::leads);
+    let status = picture::standing(world, node, false).or(is_leader.then(|| text!("raft-board-is-leader")));
     let badge = Token { era: Some(disk.term as u32), ..Token::saying(text!("raft-board-term-badge")) };
-    Column {
-        exhibits: Vec::new(),
-        node,
-        is_leader: server.is_some_and(Server::leads),
-        badge: config.shows_terms().then_some(badge),
-        status,
-        cells: seats.map(cell).collect(),
-    }
+    let badge = config.shows_terms().then_some(badge);
+    Column { is_leader, badge, status, cells: seats.map(cell).collect(), ..Column::of(node) }
 }
 
 /// A server's disk after each of its writes.

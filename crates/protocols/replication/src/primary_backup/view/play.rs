@@ -45,7 +45,7 @@ impl Playable for PrimaryBackup {
     }
 
     /// In a chain, the request decides between the head and the tail.
-    fn takers(world: &World<Self>, client: NodeId) -> Vec<NodeId> {
+    fn takers(world: &World<Self>, client: NodeId, _: &Self::Request) -> Vec<NodeId> {
         if world.config().is_chain() { vec![client] } else { primaries(world) }
     }
 

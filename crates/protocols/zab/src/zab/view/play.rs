@@ -46,7 +46,7 @@ impl Playable for Zab {
         true
     }
 
-    fn takers(world: &World<Self>, _: NodeId) -> Vec<NodeId> {
+    fn takers(world: &World<Self>, _: NodeId, _: &Self::Request) -> Vec<NodeId> {
         running(world).map(|(id, ..)| id).filter(|id| is_primary(world, *id)).collect()
     }
 
