@@ -1582,7 +1582,10 @@ map-unit-count = { $done ->
     [0] { $all } 课
    *[other] 已学 { $done }/{ $all } 课
 }
-map-minutes = { $n } 分钟
+map-minutes = { $game ->
+    [1] 游戏 · { $n } 分钟
+   *[other] { $n } 分钟
+}
 stakes = 事关什么
 stake-broken = 出问题了！
 move-cut = 切断

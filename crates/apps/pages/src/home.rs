@@ -145,5 +145,5 @@ fn link(text: &LessonText) -> Markup {
 }
 
 fn minutes(text: &LessonText) -> Markup {
-    html! { p.m { (t!("map-minutes", n = text.lesson.minutes)) } }
+    html! { p.m { (t!("map-minutes", n = text.lesson.minutes, game = u32::from(text.lesson.is_game()))) } }
 }

@@ -29,6 +29,9 @@ pub trait Playable: LabProtocol {
     /// Then a letter that waits can't stand in the way, and the search skips moves that only get rid of one.
     const IGNORES_WAITING_LETTERS: bool = false;
 
+    /// Whether a letter travels alone if it's sent over a cut link, or to a server that's down. Then it takes no room.
+    const HIDES_BLOCKED_LETTERS: bool = false;
+
     /// The ID of the sentence that says that a person's timer has expired. Its argument is `node`.
     const PERSON_TIMES_OUT: &'static str = "board-did-retry";
 

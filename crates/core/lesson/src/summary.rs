@@ -40,6 +40,9 @@ pub struct Summary {
     /// The incidents that it names.
     #[serde(default)]
     pub incidents: Vec<IncidentSummary>,
+    /// Whether it's played on the board.
+    #[serde(default)]
+    pub is_game: bool,
     /// Whether it's in English although the reader chose another language.
     #[serde(skip)]
     pub in_english: bool,
@@ -79,6 +82,7 @@ impl Summary {
             picture: lesson.picture.clone(),
             pars: lesson.steps.iter().filter_map(|step| Some((step.id().to_owned(), step.par()?))).collect(),
             incidents: incidents.filter_map(|(incident, section)| IncidentSummary::of(incident, section)).collect(),
+            is_game: lesson.is_game(),
             in_english: false,
         }
     }

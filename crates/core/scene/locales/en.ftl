@@ -242,7 +242,10 @@ map-unit-count = { $done ->
     }
    *[other] { $done } of { $all } done
 }
-map-minutes = { $n } min
+map-minutes = { $game ->
+    [1] Game · { $n } min
+   *[other] { $n } min
+}
 stakes = What’s at stake
 moves = Your moves
 rules = Rules

@@ -145,8 +145,11 @@ impl<'a, P: Playable> Mover<'a, P> {
                 TraceEvent::Delivered { message, .. } => cause = Some(message),
                 TraceEvent::Sent { from, to, message } => {
                     let is_private = seat_of(&position.world, *from) == seat_of(&position.world, *to);
-                    let travels_alone =
-                        is_private || P::travels_alone(message, cause) && !terms.waits.contains(&P::letter(message));
+                    let is_blocked =
+                        || position.world.is_cut(*from, *to) || position.world.node(*to).status == Status::Down;
+                    let travels_alone = is_private
+                        || P::HIDES_BLOCKED_LETTERS && is_blocked()
+                        || P::travels_alone(message, cause) && !terms.waits.contains(&P::letter(message));
                     let (from, to, message, serial) = (*from, *to, message.clone(), position.sent);
                     position.letters.push(Mail { from, to, message, serial, travels_alone });
                     position.sent += 1;

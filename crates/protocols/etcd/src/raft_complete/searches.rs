@@ -122,6 +122,7 @@ const LATE_COPY: SearchPlan = SearchPlan {
 
 /// n2 has missed a write that's confirmed.
 const BEHIND: SearchPlan = SearchPlan {
+    clients: 2,
     requests: &["c2 get x"],
     budget: fires(1),
     start: "fire n1 election; settle; fire n1 heartbeat; settle; cut n1|n2; invoke c1 put x 1; settle",
@@ -130,6 +131,7 @@ const BEHIND: SearchPlan = SearchPlan {
 
 /// n3 has confirmed an entry that only n1 has too. A snapshot that ends before it is still on its way.
 const LATE_SNAPSHOT: SearchPlan = SearchPlan {
+    clients: 2,
     options: &[("pre-vote", 0), ("check-quorum", 0), ("snapshot-every", 2), ("kept-entries", 0)],
     budget: fires(1),
     start: "

@@ -143,7 +143,7 @@ fn a_snapshot_has_the_configuration_and_the_clients() {
     assert!(cluster.holds(r#"{"value": {"node": "n3", "key": "x", "value": "aaaaaaaaa"}}"#));
     assert!(cluster.holds(r#"{"learner": {"node": "n3", "is": "n4"}}"#));
     let restarted = cluster.world().node("n3".parse().expect("a node")).state.and_then(|state| state.server());
-    assert_eq!(restarted.expect("it runs").service().latest().count(), 1);
+    assert_eq!(restarted.expect("it runs").service().sessions.latest().count(), 1);
 }
 
 #[test]

@@ -99,7 +99,7 @@ fn embedding<S: Service, const TRANSFER: bool>() -> Embedding<Complete<S>, Base<
         timer: |timer| match timer {
             raft::Timer::Election => Timer::Election,
             raft::Timer::Heartbeat => Timer::Heartbeat,
-            raft::Timer::Lease => Timer::Lease,
+            raft::Timer::Lease => Timer::ReadLease,
             raft::Timer::Renewal => Timer::Renewal,
             raft::Timer::Promise => Timer::LeaderLease,
             raft::Timer::Retry => unreachable!("the host has the clients"),

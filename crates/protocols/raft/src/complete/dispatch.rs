@@ -27,7 +27,7 @@ impl<S: Service> Handler<'_, '_, S> {
             Input::Timer(Timer::LeaderLease) => self.fx.rule("stay"),
             Input::Timer(Timer::Quorum) => self.check_quorum(),
             Input::Timer(Timer::Transfer) => self.abort_transfer(),
-            Input::Timer(Timer::Lease) => self.base(|base| base.lease_expired()),
+            Input::Timer(Timer::ReadLease) => self.base(|base| base.lease_expired()),
             Input::Timer(Timer::Renewal) => self.base(|base| base.renewal_expired()),
             Input::Disconnected(_) => unreachable!("the channels between servers aren't FIFO"),
         }

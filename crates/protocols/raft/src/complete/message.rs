@@ -67,7 +67,7 @@ pub enum Timer {
     /// A leader gives up on a transfer.
     Transfer = 4,
     /// A leader's lease for reads expires.
-    Lease = 5,
+    ReadLease = 5,
     /// The lease that it has asked for would expire now.
     Renewal = 6,
 }

@@ -97,7 +97,7 @@ fn status(stop: &Stop, summary: &Summary) -> Html {
         <p class="m">{ match stop.status {
             LessonStatus::Begun { step, of } => html! { <b>{ t!("step-of", step = step + 1, of = of) }</b> },
             LessonStatus::Done(medal) => html! { <>{ draw_medal(medal) }<span class="sr">{ t!("lesson-finished") }</span></> },
-            LessonStatus::Open | LessonStatus::Unknown => html! { t!("map-minutes", n = summary.minutes) },
+            LessonStatus::Open | LessonStatus::Unknown => html! { t!("map-minutes", n = summary.minutes, game = u32::from(summary.is_game)) },
         } }</p>
     }
 }

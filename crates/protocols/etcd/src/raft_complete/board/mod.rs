@@ -64,6 +64,7 @@ impl Playable for RaftComplete {
         &["ask", "vote", "poll", "opinion", "copy", "heartbeat", "confirmation", "snapshot", "request", "reply"];
     const REMEMBERED: &'static [&'static str] = &["linearizable", "stable-leader"];
     const IGNORES_WAITING_LETTERS: bool = true;
+    const HIDES_BLOCKED_LETTERS: bool = true;
 
     fn timing(config: &Config) -> Timing {
         let clock = Timing::Bounded(Bounds { drift: Some(0), ..Bounds::default() });
@@ -105,7 +106,7 @@ impl Playable for RaftComplete {
         let is_due = |timer: &&Timer| match (timer, world.ticks_left(node, timer)) {
             (_, Some(left)) => left == 0,
             (Timer::Raft(LeaderLease), None) => !hears_leader(world, node),
-            (Timer::Raft(Lease), None) => !has_quorum(world, node),
+            (Timer::Raft(ReadLease), None) => !has_quorum(world, node),
             _ => false,
         };
         world.timers(node).find(is_due).copied()
@@ -144,7 +145,10 @@ impl Playable for RaftComplete {
 
     fn request_words(request: &Request, server: Option<NodeId>) -> Text {
         let Some(server) = server else { return text!("raft-complete-board-no-taker") };
-        text!("raft-complete-board-request-at", request = request_words(request), server)
+        match request {
+            Request::Store(Command::Get { .. }) => text!("raft-complete-board-ask-server", server),
+            _ => text!("raft-complete-board-request-at", request = request_words(request), server),
+        }
     }
 
     fn wording(_: &Cluster, _: NodeId, message: &Message) -> Wording {

@@ -8,11 +8,12 @@ use quorum_common::{
     linearizable::SingleCopy,
     log::Index,
     machine::{self, Command},
-    picture::stored,
+    picture::{color_of, stored},
     property::notes,
+    voters::Voters,
 };
 use quorum_kernel::{
-    NodeId, Text, TraceEvent,
+    Arg, NodeId, Text, TraceEvent,
     inspect::{Item, ItemState},
     text,
 };
@@ -22,11 +23,11 @@ use quorum_raft::{
 };
 
 use super::{Cluster, leads, server, term};
-use crate::raft_complete::{Answer, Note, RaftComplete, Request, Timer, Write, describe, picture, view::configuration};
+use crate::raft_complete::{Answer, Note, RaftComplete, Request, Timer, Write, describe, picture};
 
 /// How many entries of a log are shown.
 const ROWS: Index = 3;
-/// The things that a lesson can give a picture and a name, besides its keys and the snapshot.
+/// The things that a lesson can give a picture and a name, besides its keys.
 const TICKET: &str = "ticket";
 const CLOCK: &str = "clock";
 
@@ -66,14 +67,16 @@ pub fn draw(world: &Cluster, past: &Past) -> Table {
     let rows = indexes.clone().map(|index| row(text!("raft-complete-board-entry"), Some(index as u32)));
     let column = |node| {
         let entries = indexes.clone().map(|index| cell(world, past, node, index));
-        let face = server(world, node).map(|server| describe::face(node, server, &world.node(node).disk.log));
+        let face = server(world, node).map(|server| describe::face(node, server, &world.node(node).disk.log).caption);
         Column {
             is_leader: leads(world, node),
             badge: Some(Token {
                 era: Some(term(world, node) as u32),
                 ..Token::saying(text!("raft-complete-board-term"))
             }),
-            status: face.map(|face| face.caption),
+            // A narrow column has no room for the leader's name.
+            status: face
+                .map(|it| if it.id == "raft-complete-follower-of" { text!("raft-complete-follower") } else { it }),
             exhibits: shelves(world, past, node),
             cells: has_clock.then(|| clock(world, node)).into_iter().chain(entries).collect(),
             ..Column::of(node)
@@ -93,7 +96,7 @@ pub fn draw(world: &Cluster, past: &Past) -> Table {
     }
 }
 
-/// An alarm, and the person who's hurt.
+/// An alarm, and the node that's hurt.
 type Damage = Option<(Text, NodeId)>;
 
 fn stale_read(past: &Past) -> Damage {
@@ -118,12 +121,13 @@ fn loss(world: &Cluster, past: &Past) -> Damage {
         _ => None,
     })?;
     let log = &world.node(leader).disk.log.raft.log;
-    notes(&past[..at]).find_map(|(_, note)| {
-        let Note::Raft(generic::Note::Applied { index, entry }) = note else { return None };
-        let person = entry.call.as_ref()?.client;
-        (*index > log.compacted() && log.get(*index) != Some(entry))
-            .then(|| (text!("raft-complete-board-alarm-lost", index), person))
-    })
+    let mut applied = Vec::from_iter(notes(&past[..at]).filter_map(|(_, note)| match note {
+        Note::Raft(generic::Note::Applied { index, entry }) => Some((*index, entry)),
+        _ => None,
+    }));
+    applied.retain(|(index, entry)| *index > log.compacted() && log.get(*index) != Some(entry));
+    let (index, entry) = applied.into_iter().max_by_key(|(_, entry)| entry.call.is_some())?;
+    Some((text!("raft-complete-board-alarm-lost", index), entry.call.as_ref().map_or(leader, |call| call.client)))
 }
 
 fn value<'a>(world: &'a Cluster, node: NodeId, key: &str) -> Option<&'a str> {
@@ -132,8 +136,8 @@ fn value<'a>(world: &'a Cluster, node: NodeId, key: &str) -> Option<&'a str> {
 
 /// A server's store once people use it, and its voters if they can change.
 fn shelves(world: &Cluster, past: &Past, node: NodeId) -> Vec<Exhibit> {
-    let shelf = |title, items, places| {
-        Exhibit::Shelf(Shelf { title: Some(title), form: ShelfForm::Plain, items, lost: Vec::new(), places })
+    let shelf = |title, items| {
+        Exhibit::Shelf(Shelf { title: Some(title), form: ShelfForm::Plain, items, lost: Vec::new(), places: 1 })
     };
     let (keys, mut items) = (keys(past), Vec::new());
     for (key, order, value) in keys.iter().filter_map(|(key, order)| Some((key, order, value(world, node, key)?))) {
@@ -144,21 +148,31 @@ fn shelves(world: &Cluster, past: &Past, node: NodeId) -> Vec<Exhibit> {
         let state = |nth| if nth < count { ItemState::Open } else { ItemState::Wrong };
         items.extend((0..value.len()).map(|nth| Item { state: state(nth), ..Item::of(buyer, TICKET) }));
     }
-    let store = (!keys.is_empty()).then(|| shelf(text!("raft-complete-board-store"), items, 1));
-    let has_changes = keys.is_empty() || requests(past).any(|(_, request)| matches!(request, Request::Change(_)));
-    let voters = has_changes.then(|| {
-        let voters = configuration(&world.node(node)).unwrap_or_default().voters.all();
-        let voter = |id: NodeId| Item { color: id.number().into(), ..Item::new(id) };
-        shelf(text!("raft-complete-board-voters"), voters.iter().map(voter).collect(), world.members().servers.into())
+    let has_changes = world.config().log.first.voters.all().len() < world.members().servers.into()
+        || requests(past).any(|(_, request)| matches!(request, Request::Change(_)));
+    let store = (!keys.is_empty() || !has_changes).then(|| shelf(text!("raft-complete-board-store"), items));
+    let voters = voters(world, node).all();
+    let words = text!("raft-complete-data", data = voters.iter().collect::<Arg>());
+    let list = vec![Item { words, color: color_of(&voters.to_string()), ..Item::new("voters") }];
+    store.into_iter().chain(has_changes.then(|| shelf(text!("raft-complete-board-voters"), list))).collect()
+}
+
+/// The newest list on a server's disk, which it also has while it's down.
+fn voters(world: &Cluster, node: NodeId) -> Voters {
+    let disk = &world.node(node).disk.log;
+    let in_log = disk.raft.log.iter().rev().find_map(|entry| match entry.call.as_ref()?.command {
+        Payload::Configuration(configuration) => Some(configuration),
+        Payload::Command(_) => None,
     });
-    store.into_iter().chain(voters).collect()
+    let in_snapshot = disk.snapshot.as_ref().map(|snapshot| snapshot.machine.configuration);
+    in_log.or(in_snapshot).unwrap_or(world.config().log.first).voters
 }
 
 /// A leader's lease or a follower's promise, by that server's own clock.
 fn clock(world: &Cluster, node: NodeId) -> Cell {
     let of = *world.config().log.raft.election.start();
     let timers = [
-        (complete::Timer::Lease, "raft-complete-board-lease"),
+        (complete::Timer::ReadLease, "raft-complete-board-lease"),
         (complete::Timer::LeaderLease, "raft-complete-board-promise"),
     ];
     let token = timers.into_iter().find_map(|(timer, id)| {
@@ -177,7 +191,7 @@ fn cell(world: &Cluster, past: &Past, node: NodeId, index: Index) -> Cell {
         return Cell { was, ..Cell::default() };
     }
     let entry = disk.raft.log.get(index).filter(|_| index > disk.snapshot_index());
-    let token = Some(entry.map_or(Token::of(&Item::SNAPSHOT), token));
+    let token = Some(entry.map_or(Token::saying(text!("raft-complete-picture-snapshot")), token));
     Cell {
         state: CellState::Filled,
         token,

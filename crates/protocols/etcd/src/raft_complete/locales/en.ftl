@@ -184,9 +184,10 @@ raft-complete-board-ask-again = Ask again
 raft-complete-board-send-heartbeat = Heartbeat
 raft-complete-board-time-out = Time out
 raft-complete-board-no-taker = No leader
-raft-complete-board-request-at = { $request } at { $server }
+raft-complete-board-request-at = { $request } via { $server }
+raft-complete-board-ask-server = Ask { $server }
 raft-complete-board-numbered = { $request } #{ $number }
-raft-complete-board-get = Look
+raft-complete-board-get = Price?
 raft-complete-board-put = Set { $value }
 raft-complete-board-buy = Buy
 raft-complete-board-add = Add { $server }
@@ -227,8 +228,8 @@ raft-complete-board-entry = entry
 raft-complete-board-term = term
 raft-complete-board-clock = clock
 raft-complete-board-store = its copy
-raft-complete-board-lease = lease: { $left } s
-raft-complete-board-promise = promise: { $left } s
+raft-complete-board-lease = lease { $left } s
+raft-complete-board-promise = promise { $left } s
 raft-complete-board-serial = #{ $number }
 raft-complete-board-joint = both lists
 raft-complete-board-alarm-stale = { $person } sees the old price!
@@ -237,7 +238,7 @@ raft-complete-board-alarm-lost = Committed entry { $index } is lost!
 raft-complete-board-is-idle = hasn’t asked yet
 raft-complete-board-is-waiting = has no answer yet
 raft-complete-board-is-refused = was refused
-raft-complete-board-cost = took { $rounds } { $rounds ->
+raft-complete-board-cost = done after { $rounds } { $rounds ->
     [one] round trip
    *[other] round trips
 }, { $writes } { $writes ->
