@@ -1,10 +1,9 @@
-//! One test for each claim in the sources, in their order. BHG is Bernstein, Hadzilacos and Goodman, chapter 7, and R*
-//! is Mohan, Lindsay and Obermarck. The claims are paraphrased.
+//! The sources' claims that no golden script shows, in their order. BHG is Bernstein, Hadzilacos and Goodman, chapter 7,
+//! and R* is Mohan, Lindsay and Obermarck. The claims are paraphrased.
 
-use quorum_commitment::two_phase_commit::{Decision, Message, Record, TwoPhaseCommit, TxId};
-use quorum_kernel::{
-    Action, ActionKind, Choice, LabProtocol, NodeId, Property, Spec, Step, Timing, Trace, TraceEvent, World,
-};
+use quorum_commitment::two_phase_commit::{Decision, TwoPhaseCommit};
+use quorum_kernel::{Action, ActionKind, LabProtocol, NodeId, Property, Spec, Step, Timing, Trace, TraceEvent, World};
+use quorum_testing::scripted::choice;
 
 use crate::two_phase_commit::harness::{Harness, Queries};
 
@@ -19,22 +18,7 @@ fn committed_at_coordinator() -> Harness {
     Harness::of(3, 1).after(BOTH_READY).after("deliver n2>n1 Yes#1\ndeliver n3>n1 Yes#1")
 }
 
-/// The index of the first transcript line that starts with `line`.
-fn line_index(transcript: &str, line: &str) -> usize {
-    let at = transcript.lines().position(|other| other.trim().starts_with(line));
-    at.unwrap_or_else(|| panic!("no {line} in\n{transcript}"))
-}
-
 // BHG §7.3: the definition of an atomic commitment protocol.
-
-/// AC1 and AC4: without failures, if all vote yes, all commit.
-#[test]
-fn all_commit_if_all_vote_yes_and_nothing_fails() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run("invoke c1 transfer A B 30\nsettle");
-    assert_eq!((cluster.ended(2, "T1.1"), cluster.ended(3, "T1.1")), (Some(Decision::Commit), Some(Decision::Commit)));
-    assert_eq!((cluster.balances(), cluster.replies.as_slice()), (vec![70, 130], ["committed".to_owned()].as_slice()));
-}
 
 /// AC3: a single no vote, from either participant, aborts the transaction.
 #[test]
@@ -50,22 +34,6 @@ fn all_abort_if_one_votes_no() {
     );
     assert_eq!(cluster.replies, ["committed", "aborted"]);
     assert_eq!(cluster.balances(), [100, 110, 90]);
-}
-
-/// AC2: a participant that has decided ignores later messages, even the reply to an old inquiry.
-#[test]
-fn a_decision_is_not_reversed() {
-    let mut cluster = committed_at_coordinator();
-    cluster.run("fire n2 inquire\ndrop n2>n3 Inquiry#1\ndeliver n1>n2 Commit#1\ndeliver n1>n3 Commit#1");
-    cluster.run("deliver n2>n1 Ack#1\ndeliver n3>n1 Ack#1\ndeliver n2>n1 Inquiry#1");
-    assert_eq!(
-        cluster.in_flight("n1>n2", "Abort").len(),
-        1,
-        "n1 has forgotten the transaction, so it presumes an abort"
-    );
-    cluster.run("settle");
-    assert_eq!(cluster.ended(2, "T1.1"), Some(Decision::Commit), "n2 keeps its decision");
-    assert_eq!(cluster.violated, None);
 }
 
 /// AC5: once all failures are repaired, every participant decides.
@@ -103,16 +71,6 @@ fn a_partition_blocks_participants_in_doubt_without_any_crash() {
     assert_eq!((cluster.ended(2, "T1.1"), cluster.ended(3, "T1.1")), (Some(Decision::Commit), Some(Decision::Commit)));
 }
 
-/// §7.3: no protocol guarantees independent recovery. Here, a participant that crashed while in doubt has to ask.
-#[test]
-fn a_participant_that_crashed_in_doubt_has_to_ask() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(BOTH_READY);
-    cluster.run("crash n3\nrestart n3");
-    assert_eq!(cluster.in_flight("n3>n1", "Inquiry"), [Message::Inquiry(TxId { boot: 1, number: 1 })]);
-    assert!(cluster.in_doubt(3));
-}
-
 // BHG §7.4: two-phase commit, its timeouts, and cooperative termination.
 
 /// A coordinator that hasn't decided can abort if the votes don't arrive in time.
@@ -125,19 +83,10 @@ fn the_coordinator_can_abort_until_it_has_decided() {
     assert!(committed_at_coordinator().command("fire n1 votes").is_err(), "it can't abort after it has decided");
 }
 
-/// Cooperative termination: a participant that knows the decision shares it, so the coordinator isn't needed.
-#[test]
-fn a_participant_can_learn_the_decision_from_the_other_one() {
-    let mut cluster = committed_at_coordinator();
-    cluster.run("deliver n1>n2 Commit#1\ncrash n1\ndrop n1>n3 Commit#1\nfire n3 inquire\nsettle");
-    assert_eq!(cluster.ended(3, "T1.1"), Some(Decision::Commit));
-}
-
-/// Without cooperative termination, the same participant is blocked.
+/// Without cooperative termination, a participant is blocked although the other one knows the decision.
 #[test]
 fn without_cooperative_termination_the_participant_is_blocked() {
-    let options = [("cooperative".to_owned(), 0)].into();
-    let mut cluster = Harness::chosen(&Choice { servers: 3, options, ..TwoPhaseCommit::default_choice() });
+    let mut cluster = Harness::with("servers=3 cooperative=0");
     cluster.run(BOTH_READY);
     cluster.run("deliver n2>n1 Yes#1\ndeliver n3>n1 Yes#1\ndeliver n1>n2 Commit#1\ncrash n1\ndrop n1>n3 Commit#1");
     cluster.run("fire n3 inquire\nsettle");
@@ -155,77 +104,11 @@ fn a_participant_is_blocked_while_all_nodes_that_know_the_decision_are_down() {
     assert_eq!(cluster.ended(3, "T1.1"), Some(Decision::Commit));
 }
 
-// R* §2: the log records, and the order of writes and messages.
-
-/// §2.1: a participant forces its prepare record before it votes yes.
-#[test]
-fn a_yes_is_forced_before_it_is_sent() {
-    let mut cluster = Harness::of(3, 1);
-    let transcript = cluster.run("invoke c1 transfer A B 30\ndeliver c1>n1 Request#1\ndeliver n1>n2 Prepare#1");
-    assert!(line_index(&transcript, "forces prepared T1.1") < line_index(&transcript, "sends n2>n1 Yes"));
-}
-
-/// §2.1: the coordinator forces its commit record before it notifies any participant or the client.
-#[test]
-fn a_commit_is_forced_before_it_is_sent() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(BOTH_READY);
-    let transcript = cluster.run("deliver n2>n1 Yes#1\ndeliver n3>n1 Yes#1");
-    let record = line_index(&transcript, "forces commit T1.1");
-    for message in ["sends n1>n2 Commit", "sends n1>n3 Commit", "sends n1>c1 Reply"] {
-        assert!(record < line_index(&transcript, message), "{message}");
-    }
-}
-
-/// §2.1: a participant forces its commit record before it acknowledges. After the last acknowledgement, the coordinator
-/// writes an unforced end record and forgets the transaction.
-#[test]
-fn a_commit_is_forced_before_it_is_acknowledged_and_then_forgotten() {
-    let mut cluster = committed_at_coordinator();
-    let transcript = cluster.run("deliver n1>n2 Commit#1");
-    assert!(line_index(&transcript, "forces committed T1.1") < line_index(&transcript, "sends n2>n1 Ack"));
-    cluster.run("deliver n2>n1 Ack#1\ndeliver n1>n3 Commit#1");
-    assert_eq!(cluster.coordinator().committing.len(), 1, "n3 hasn't acknowledged yet");
-    assert!(cluster.run("deliver n3>n1 Ack#1").contains("writes end T1.1"));
-    assert!(cluster.coordinator().committing.is_empty());
-}
-
-/// §2.2: if the coordinator finds a commit record without an end record, it resends the commit until every participant
-/// acknowledges it.
-#[test]
-fn a_commit_without_an_end_record_is_resent() {
-    let mut cluster = committed_at_coordinator();
-    cluster.run("drop-all\ncrash n1\nrestart n1");
-    assert_eq!((cluster.in_flight("n1>n2", "Commit").len(), cluster.in_flight("n1>n3", "Commit").len()), (1, 1));
-    cluster.run("drop-all\nfire n1 resend\nsettle");
-    assert!(cluster.coordinator().committing.is_empty());
-}
-
 // R* §3: presumed abort.
-
-/// If the coordinator has no record of a transaction, it replies that the transaction was aborted.
-#[test]
-fn an_unknown_transaction_is_presumed_aborted() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(BOTH_READY);
-    cluster.run("crash n1\nrestart n1\ndrop-all\nfire n2 inquire\ndrop n2>n3 Inquiry#1\ndeliver n2>n1 Inquiry#1");
-    assert_eq!(cluster.in_flight("n1>n2", "Abort").len(), 1);
-}
-
-#[test]
-fn an_abort_is_neither_forced_nor_acknowledged_nor_remembered() {
-    let mut cluster = Harness::of(3, 1);
-    let transcript = cluster.run(
-        "invoke c1 transfer A B 130\ndeliver c1>n1 Request#1\ndeliver n1>n2 Prepare#1\ndeliver n2>n1 No#1\nsettle",
-    );
-    assert!(!transcript.contains("forces") && cluster.coordinator().committing.is_empty(), "{transcript}");
-    assert_eq!(cluster.count_in_flight(), 0);
-}
 
 /// How many forced writes and messages between servers a transfer costs.
 fn cost(request: &str) -> (usize, usize) {
-    let choice = Choice { servers: 3, ..TwoPhaseCommit::default_choice() };
-    let config = TwoPhaseCommit::configure(&choice).expect("a cluster");
+    let config = TwoPhaseCommit::configure(&choice::<TwoPhaseCommit>("servers=3")).expect("a cluster");
     let (mut world, mut trace) = (World::new(config, Timing::Asynchronous), Trace::default());
     world.start(&mut trace);
     let request = request.parse().expect("a transfer");
@@ -251,49 +134,17 @@ fn commits_and_aborts_cost_what_the_paper_says() {
 }
 
 /// Duplicates are outside the default fault model: a no vote isn't forced, so a duplicated `Prepare` can get a
-/// different vote. With `forces-no`, the fault model includes duplicates.
+/// different vote. With `forces-no`, the fault model includes duplicates. The scripts `duplicate_prepare_*` play both.
 #[test]
 fn duplicates_are_tolerated_only_if_a_no_is_forced() {
-    for (forces_no, violation) in [(0, Some("one-decision")), (1, None)] {
-        let options = [("forces-no".to_owned(), forces_no)].into();
-        let choice = Choice { servers: 3, clients: 2, options, ..TwoPhaseCommit::default_choice() };
+    for (forces_no, is_tolerated) in [(0, false), (1, true)] {
+        let choice = choice::<TwoPhaseCommit>(&format!("servers=3 clients=2 forces-no={forces_no}"));
         let config = TwoPhaseCommit::configure(&choice).expect("a cluster");
         let covers_duplicates = |property: &Property<TwoPhaseCommit>| {
             (property.fault_model)(&config).is_some_and(|fault_model| fault_model.duplication)
         };
-        let properties = TwoPhaseCommit::properties().iter().filter(|property| property.id != "audit-adds-up");
-        assert!(properties.clone().all(|property| covers_duplicates(property) == violation.is_none()));
-        // n2 is locked by T1.1 when the `Prepare` for T1.2 arrives, and unlocked when the duplicate arrives.
-        let mut cluster = Harness::chosen(&choice);
-        cluster.run(
-            "invoke c1 transfer A B 30\ndeliver c1>n1 Request#1\ninvoke c2 transfer A B 40\ndeliver c2>n1 Request#1",
-        );
-        cluster.run("duplicate n1>n2 Prepare#2\ndeliver n1>n2 Prepare#1\ndeliver n1>n2 Prepare#2");
-        cluster.run("deliver n1>n3 Prepare#2\ndeliver n1>n3 Prepare#1\ndeliver n3>n1 No#1\ncrash n2\nrestart n2");
-        cluster.run("deliver n1>n2 Abort#1\ndeliver n1>n2 Prepare#2.1");
-        cluster.run_what_can("deliver n2>n1 Yes#2\ndeliver n3>n1 Yes#1\nsettle");
-        assert_eq!(cluster.violated, violation);
-    }
-}
-
-/// The essay has a table of the records that a transfer writes.
-#[test]
-fn a_transfer_writes_the_records_listed_in_the_essay() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run("invoke c1 transfer A B 30\nsettle");
-    let kinds = |number| cluster.disk(number).log.iter().map(record).collect::<Vec<_>>();
-    assert_eq!(kinds(1), ["commit", "end"]);
-    assert_eq!(kinds(2), ["prepared", "committed"]);
-}
-
-fn record(record: &Record) -> &'static str {
-    match record {
-        Record::Boot => "boot",
-        Record::Prepared { .. } => "prepared",
-        Record::Committed(_) => "committed",
-        Record::Aborted(_) => "aborted",
-        Record::Commit { .. } => "commit",
-        Record::End(_) => "end",
+        let mut properties = TwoPhaseCommit::properties().iter().filter(|property| property.id != "audit-adds-up");
+        assert!(properties.all(|property| covers_duplicates(property) == is_tolerated));
     }
 }
 

@@ -1,5 +1,5 @@
-//! One test for each claim in the sources: Karger et al. 1997, Dynamo (DeCandia et al. 2007), and ABD (Attiya, Bar-Noy
-//! and Dolev 1995). The claims are paraphrased.
+//! The claims that no golden script shows, from Karger et al. 1997, Dynamo (DeCandia et al. 2007), and ABD (Attiya,
+//! Bar-Noy and Dolev 1995). The claims are paraphrased.
 
 use quorum_hashing::Ring;
 use quorum_kernel::{LabProtocol, NodeId, Property, Spec};
@@ -162,15 +162,6 @@ fn a_later_read_never_returns_an_older_value() {
     assert_eq!(cluster.replies, ["1", "1"]);
 }
 
-/// If a majority already has the newest value, a read takes one round.
-#[test]
-fn a_read_is_one_round_if_a_majority_agrees() {
-    let mut cluster = new_cluster(4, None, &[("spare", 0)]);
-    cluster.run("invoke c1 put x 1\nsettle\ninvoke c2 get x");
-    cluster.run("deliver c2>n2 Query#1\ndeliver c2>n3 Query#1\ndeliver n2>c2 Value#1\ndeliver n3>c2 Value#1");
-    assert_eq!(cluster.replies, ["done", "1"]);
-}
-
 /// Two concurrent writers read the same version. Their client IDs break the tie, in the same way on every node.
 #[test]
 fn concurrent_writes_get_different_versions() {
@@ -265,20 +256,6 @@ fn a_copy_that_arrives_after_the_switch_is_ignored() {
     cluster.run("invoke c1 put a 1\nsettle\ninvoke c2 join n3\ndeliver c2>n1 Change#1\ndeliver n1>n2 Announce#1");
     cluster.run("deliver n2>n1 Ready#1\ndeliver n1>n3 Announce#2\ndeliver n2>n3 Copy#1");
     assert_eq!((cluster.epoch(3), cluster.value(3, "a")), (3, None));
-}
-
-/// All replies in a quorum have to be from the same view. n2's reply from view 1 doesn't count in view 2.
-#[test]
-fn replies_from_two_views_do_not_form_a_quorum() {
-    let mut cluster = new_cluster(3, None, ONE);
-    cluster.run(
-        "invoke c1 get a\ndeliver c1>n2 Query#1\ninvoke c2 join n3\ndeliver c2>n1 Change#1\ndeliver n1>n2 Announce#1",
-    );
-    cluster.run("fire c1 retry\ndeliver c1>n2 Query#2\ndeliver n2>c1 Stale#1\ndeliver n2>c1 Value#1");
-    cluster.run("deliver c1>n3 Query#1\ndeliver n3>c1 Value#1");
-    assert!(cluster.replies.is_empty());
-    cluster.run("deliver c1>n2 Query#3\ndeliver n2>c1 Value#2");
-    assert_eq!(cluster.replies, ["nothing"]);
 }
 
 /// A node rejects a request from another view, even if it owns the key in both.
