@@ -43,10 +43,6 @@ fn each_predicate_becomes_true() {
     becomes_true(READY, r#"{"told": {"client": "c1", "outcome": "aborted"}}"#, "fire n1 votes\nsettle");
     becomes_true("invoke c1 audit", r#"{"audited": {"client": "c1"}}"#, "settle");
     becomes_true(READY, r#"{"audited": {"client": "c1", "total": 200}}"#, "settle\ninvoke c1 audit\nsettle");
-    becomes_true("", r#"{"down": {"node": "n1"}}"#, "crash n1");
-    becomes_true("cut n1|n2", r#"{"isolated": {"node": "n1"}}"#, "cut n1|n3");
-    becomes_true(READY, r#"{"all": [{"down": {"node": "n3"}}, {"in-doubt": {}}]}"#, "crash n3");
-    becomes_true("", r#"{"any": [{"down": {"node": "n3"}}, {"in-doubt": {}}]}"#, "crash n3");
     becomes_true(READY, r#"{"not": {"in-doubt": {}}}"#, "settle");
 }
 

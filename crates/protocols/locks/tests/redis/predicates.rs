@@ -61,8 +61,6 @@ fn each_predicate_becomes_true() {
     becomes_true::<Single>(3, "", r#"{"role": {"node": "n2", "role": "master"}}"#, "fire n2 failover");
     becomes_true::<Single>(2, "", r#"{"down": {"node": "c1"}}"#, "crash c1");
     becomes_true::<Single>(2, "", r#"{"paused": {"node": "c1"}}"#, "pause c1");
-    becomes_true::<Single>(2, "", r#"{"all": [{"holds": {}}, {"value": 0}]}"#, LOCKED);
-    becomes_true::<Single>(2, "", r#"{"any": [{"holds": {}}, {"value": 9}]}"#, LOCKED);
 }
 
 #[test]

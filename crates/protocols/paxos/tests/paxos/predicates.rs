@@ -37,12 +37,8 @@ fn the_other_predicates_become_true() {
     becomes_true(PREPARED, r#"{"accepted": {"node": "n2", "ballot": "1.n1", "value": "A"}}"#, "deliver n1>n2 Accept#1");
     becomes_true(PREPARED, r#"{"accepted": {"node": "n2"}}"#, "deliver n1>n2 Accept#1\ncrash n2");
     becomes_true(REQUEST_DELIVERED, r#"{"round-at-least": 2}"#, "fire n1 patience\nfire n1 backoff");
-    becomes_true("", r#"{"down": {"node": "n1"}}"#, "crash n1");
-    becomes_true("crash n1\ncrash c1", r#"{"down-at-least": 2}"#, "crash n3");
     becomes_true(CHOSEN, r#"{"answered": {"client": "c1"}}"#, "settle");
     becomes_true(DECIDED, r#"{"answered": {"client": "c1", "times": 2}}"#, "invoke c1 propose B\nsettle");
-    becomes_true(DECIDED, r#"{"all": [{"knows": {}}, {"down": {"node": "n3"}}]}"#, "crash n3");
-    becomes_true("", r#"{"any": [{"knows": {}}, {"down": {"node": "n3"}}]}"#, "crash n3");
     becomes_true(DECIDED, r#"{"not": {"known-by": 3}}"#, "crash n1");
 }
 

@@ -1,5 +1,5 @@
 //! The claims that no golden script shows, from Karger et al. 1997, Dynamo (DeCandia et al. 2007), and ABD (Attiya,
-//! Bar-Noy and Dolev 1995). The claims are paraphrased.
+//! Bar-Noy and Dolev 1995). The claims are paraphrased. `quorum-hashing` tests those about the ring alone.
 
 use quorum_hashing::Ring;
 use quorum_kernel::{LabProtocol, NodeId, Property, Spec};
@@ -32,43 +32,7 @@ fn a_key_belongs_to_the_first_point_at_or_after_its_position() {
     assert_eq!(places.owners(members, "gngektv")[0], NodeId::server(6), "the key is exactly at one of n6's points");
 }
 
-/// Monotonicity: a new node takes over some keys, and no key moves between the existing nodes.
-#[test]
-fn keys_move_only_to_the_node_that_joins() {
-    let cluster = six();
-    let (before, after) = (nodes(2..=5), nodes(2..=6));
-    let mut moved = 0;
-    for key in (0..2_000).map(|n| n.to_string()) {
-        let (old_owner, new_owner) =
-            (places(&cluster).owners(before, &key)[0], places(&cluster).owners(after, &key)[0]);
-        assert!(
-            new_owner == old_owner || new_owner == NodeId::server(6),
-            "{key} moved from {old_owner} to {new_owner}"
-        );
-        moved += usize::from(new_owner != old_owner);
-    }
-    // About one in five. The range is wide because there are only four virtual nodes per member.
-    assert!((200..=600).contains(&moved), "{moved} of 2000");
-}
-
 // Dynamo.
-
-/// §4.2: the more virtual nodes, the more even the load.
-#[test]
-fn virtual_nodes_make_the_load_even() {
-    let largest_share = |virtual_nodes| {
-        let cluster = new_cluster(10, None, &[("virtual-nodes", virtual_nodes), ("spare", 0)]);
-        let members = nodes(2..=10);
-        members.iter().map(|node| places(&cluster).share(members, node).0).max()
-    };
-    assert!(
-        largest_share(1) > largest_share(16) && largest_share(16) > largest_share(256),
-        "{:?} {:?} {:?}",
-        largest_share(1),
-        largest_share(16),
-        largest_share(256)
-    );
-}
 
 /// §4.2: when a node leaves, its keys are spread over the remaining nodes.
 #[test]
@@ -79,16 +43,6 @@ fn a_leaving_nodes_keys_are_spread_over_many_nodes() {
     let orphans = keys.filter(|key| places(&cluster).owners(before, key)[0] == NodeId::server(2));
     let successors: Nodes = orphans.map(|key| places(&cluster).owners(after, &key)[0]).collect();
     assert!(successors.len() >= 6, "{successors}");
-}
-
-/// §4.3: replicas are on the next distinct nodes on the ring. Points of a node that already has a replica are skipped.
-#[test]
-fn replicas_are_on_distinct_nodes() {
-    let cluster = six();
-    for key in letters() {
-        let owners = places(&cluster).owners(nodes(2..=5), &key);
-        assert_eq!((owners.len(), owners.iter().copied().collect::<Nodes>().len()), (3, 3), "{key}");
-    }
 }
 
 /// §4.5: a read majority and a write majority always share a replica, so one of three nodes can be down.

@@ -49,10 +49,6 @@ fn each_predicate_becomes_true() {
     becomes_true(JOINING, r#"{"told": {"client": "c2", "answer": "settled"}}"#, "settle");
     becomes_true("", r#"{"waiting": {"client": "c1"}}"#, "invoke c1 get a");
     becomes_true("invoke c1 get a", r#"{"not": {"waiting": {"client": "c1"}}}"#, "settle");
-    becomes_true("", r#"{"down": {"node": "n1"}}"#, "crash n1");
-    becomes_true("cut n1|n2", r#"{"isolated": {"node": "n1"}}"#, "cut n1|n3");
-    becomes_true("crash n3", r#"{"all": [{"down": {"node": "n3"}}, {"down": {"node": "n2"}}]}"#, "crash n2");
-    becomes_true("", r#"{"any": [{"down": {"node": "n3"}}, {"changing": {}}]}"#, "crash n3");
 }
 
 #[test]

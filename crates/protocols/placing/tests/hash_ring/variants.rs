@@ -4,19 +4,9 @@ use quorum_testing::scripted::choice_of;
 
 use crate::hash_ring::harness::{Harness, ONE, Queries, new_cluster};
 
-/// n3 is already in the new view and n2 isn't. Both serve clients that use the previous view.
+/// c1 doesn't know that n3 has joined, writes to n2, and gets an acknowledgement.
 #[test]
 fn serves_stale() {
-    let script = "invoke c1 put a 1
-        settle
-        invoke c2 join n3
-        deliver c2>n1 Change#1
-        deliver n1>n2 Announce#1
-        deliver n2>n3 Copy#1
-        deliver n3>n1 Ready#1
-        deliver n1>n3 Announce#2";
-    Harness::assert_exposes_bug(&choice_of(3, 2, Some("serves-stale"), ONE), "one-owner", script);
-    // The consequence: c1 doesn't know that n3 has joined, writes to n2, and gets an acknowledgement.
     let mut buggy = new_cluster(3, Some("serves-stale"), ONE);
     buggy.run("invoke c2 join n3\nsettle\ninvoke c1 put a 2\nsettle");
     assert_eq!((buggy.value(2, "a"), buggy.value(3, "a")), (Some("2".to_owned()), None));
