@@ -3,8 +3,10 @@
 use std::time::{Duration, Instant};
 
 use quorum_lesson::prose::Prose;
-use quorum_scene::{Command, LessonSource, Problem, Reply, Scene, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, LessonSource, i18n::say};
+use quorum_tests::Ask;
+
+use crate::act;
 
 /// Anything slower than this counts as a hang, even in a debug build on a busy machine.
 const TIME_LIMIT: Duration = Duration::from_secs(120);
@@ -64,13 +66,6 @@ fn deeply_nested_or_repetitive_markdown_parses_quickly() {
     }
 }
 
-fn ask(lab: &mut Engine, command: Command) -> Result<Scene, Problem> {
-    match lab.handle(command)? {
-        Reply::Scene(scene) => Ok(*scene),
-        Reply::Recording(_) | Reply::Log(_) | Reply::Attempt(_) | Reply::SearchJob(_) => panic!("nothing was saved"),
-    }
-}
-
 /// A one-step lesson on the largest possible cluster.
 fn lesson(scenario: &str, step: &str) -> Command {
     let json = format!(
@@ -122,7 +117,7 @@ fn expensive_lessons_finish_quickly_or_are_rejected() {
         ),
     ] {
         let mut lab = quorum_tests::engine();
-        let answer = within_time_limit(what, || ask(&mut lab, lesson(&scenario, &step)));
+        let answer = within_time_limit(what, || lab.ask(lesson(&scenario, &step)));
         let message =
             answer.map_or_else(|problem| say(&problem.text), |scene| format!("{} events", scene.clock.events));
         let expected = match what {
@@ -140,15 +135,14 @@ fn expensive_lessons_finish_quickly_or_are_rejected() {
 fn actions_at_the_maximum_time_and_hundreds_of_duplicates_are_handled() {
     let mut lab = quorum_tests::engine();
     let open = || lesson("", &watch("", r#"{"leader":{}}"#));
-    let act = |label: &str| Command::Act { label: label.to_owned() };
-    ask(&mut lab, open()).expect("a small lesson");
+    lab.ask(open()).expect("a small lesson");
     for node in 1..=9 {
-        ask(&mut lab, act(&format!("crash n{node}"))).expect("it is up");
+        lab.ask(act(&format!("crash n{node}"))).expect("it is up");
     }
     for client in 1..=9 {
-        ask(&mut lab, act(&format!("crash c{client}"))).expect("it is up");
+        lab.ask(act(&format!("crash c{client}"))).expect("it is up");
     }
-    let end = ask(&mut lab, Command::Advance { to_us: u64::MAX }).expect("nothing is due");
+    let end = lab.ask(Command::Advance { to_us: u64::MAX }).expect("nothing is due");
     assert_eq!(end.clock.now_us, quorum_sim::TIME_MAX, "time stops long before it could overflow");
     for command in [
         act("restart n1"),
@@ -158,19 +152,19 @@ fn actions_at_the_maximum_time_and_hundreds_of_duplicates_are_handled() {
         Command::Advance { to_us: u64::MAX },
         Command::SeekTime { to_us: u64::MAX },
     ] {
-        let _any = ask(&mut lab, command);
+        let _any = lab.ask(command);
     }
-    ask(&mut lab, open()).expect("a small lesson");
-    let mut scene = ask(&mut lab, Command::Forward).expect("due");
+    lab.ask(open()).expect("a small lesson");
+    let mut scene = lab.ask(Command::Forward).expect("due");
     while scene.flights.is_empty() {
-        scene = ask(&mut lab, Command::Forward).expect("due");
+        scene = lab.ask(Command::Forward).expect("due");
     }
     let id = scene.flights[0].id.clone();
     let refused = within_time_limit("600 duplicates", || {
-        (0..600).map(|_| ask(&mut lab, act(&format!("duplicate {id}")))).filter(Result::is_err).count()
+        (0..600).map(|_| lab.ask(act(&format!("duplicate {id}")))).filter(Result::is_err).count()
     });
     assert_eq!(refused, 500, "a message has at most 100 copies");
     for _ in 0..1_000 {
-        ask(&mut lab, Command::Forward).expect("due");
+        lab.ask(Command::Forward).expect("due");
     }
 }

@@ -1,8 +1,12 @@
 //! Compares the checker with the crate `stateright`: both have to find the same number of states and the same verdict.
 //! To add a protocol, add a line to [`both_find_the_same_states`] with a small search and its number of states.
 
-use quorum_checker::{Limits, Outcome, Space, State};
-use quorum_kernel::{Action, Bounds, Budget, Fault, LabProtocol, SearchPlan, Spec, Timing, Trace};
+#[path = "../bench/src/stateright_model.rs"]
+mod model;
+
+use model::{ALL, Peer};
+use quorum_checker::{Limits, Outcome};
+use quorum_kernel::{Bounds, Budget, Fault, LabProtocol, SearchPlan, Timing};
 use quorum_protocols::{
     causal_broadcast::CausalBroadcast,
     gossip::Gossip,
@@ -17,38 +21,7 @@ use quorum_protocols::{
     zab::Zab,
 };
 use quorum_testing::search::{search, space};
-use stateright::{Checker, Model, Property};
-
-/// The name of one property that combines all safety properties.
-const ALL: &str = "all safety properties";
-
-/// A space as a model for stateright, with the same states, actions and properties.
-struct Peer<P: Spec>(Space<P>);
-
-impl<P: Spec> Model for Peer<P> {
-    type State = State<P>;
-    type Action = Action<P>;
-
-    fn init_states(&self) -> Vec<Self::State> {
-        vec![self.0.start().clone()]
-    }
-
-    fn actions(&self, state: &Self::State, actions: &mut Vec<Self::Action>) {
-        actions.extend(self.0.actions(state));
-    }
-
-    fn next_state(&self, before: &Self::State, action: Self::Action) -> Option<Self::State> {
-        let mut state = before.clone();
-        self.0.take(&mut state, &action, &mut Trace::default());
-        Some(state)
-    }
-
-    fn properties(&self) -> Vec<Property<Self>> {
-        vec![Property::always(ALL, |model: &Self, state: &Self::State| {
-            model.0.checked().zip(&state.ghosts).all(|(property, ghost)| (property.holds)(ghost, &state.world))
-        })]
-    }
-}
+use stateright::{Checker, Model};
 
 /// Checks that both searches are complete, find no violation, and count this many states. Returns the depth.
 fn pin<P: LabProtocol>(plan: SearchPlan, states: usize) -> u32 {

@@ -5,7 +5,7 @@ use quorum_kernel::{LabProtocol, NodeId, Trace};
 use quorum_sim::{Run, Scenario};
 use quorum_traffic::{load_balancer::LoadBalancer, users};
 
-use crate::table::{Relation, Row, Section};
+use crate::table::{Row, Section};
 
 /// The seconds for this many jobs in the default cluster, at half of its capacity.
 fn seconds(jobs: u32) -> f64 {
@@ -24,13 +24,9 @@ fn seconds(jobs: u32) -> f64 {
 /// Measures 100,000 jobs, and ten times as many.
 pub fn section() -> Section {
     let (few, many) = (seconds(100_000), seconds(1_000_000));
-    let row = |label: &str, unit, target, measured| Row {
-        label: label.to_owned(),
-        target,
-        relation: Relation::AtMost,
-        measured,
-        unit,
-    };
-    let rows = vec![row("100,000 jobs", "s", 1.0, few), row("ten times the jobs", "× as long", 12.0, many / few)];
+    let rows = vec![
+        Row::at_most("100,000 jobs", "s", 1.0, few),
+        Row::at_most("ten times the jobs", "× as long", 12.0, many / few),
+    ];
     Section { title: "A load balancer with four workers, native".to_owned(), rows }
 }

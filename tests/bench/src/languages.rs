@@ -7,7 +7,7 @@ use quorum_javascript::{Assignment, Judge};
 use quorum_kernel::Contract;
 use quorum_programs::Launch;
 
-use crate::table::{Relation, Row, Section};
+use crate::table::{Row, Section};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 const LANGUAGES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/apps/programs/languages");
@@ -41,13 +41,9 @@ pub fn section() -> Result<Section> {
     ensure!(build.status()?.success(), "Go's solution doesn't compile");
     let (javascript, go) = (seconds(None)?, seconds(Some(&format!("'{}'", built.display())))?);
     let python = seconds(Some("PYTHONPATH=python python3 -B python/raft/solution.py"))?;
-    let row = |label: &str, target, measured| Row {
-        label: label.to_owned(),
-        target,
-        relation: Relation::AtMost,
-        measured,
-        unit: "s",
-    };
-    let rows = vec![row("Go (target: JavaScript in the same run)", javascript, go), row("Python", 60.0, python)];
+    let rows = vec![
+        Row::at_most("Go (target: JavaScript in the same run)", "s", javascript, go),
+        Row::at_most("Python", "s", 60.0, python),
+    ];
     Ok(Section { title: "The tests of the Raft lab's log, native".to_owned(), rows })
 }

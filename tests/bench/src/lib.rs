@@ -26,6 +26,8 @@ pub mod placed;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod searched;
 #[cfg(not(target_arch = "wasm32"))]
+mod stateright_model;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod table;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod web;

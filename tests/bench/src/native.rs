@@ -11,7 +11,7 @@ use crate::{
     rates::{self, Rates},
     recorded::HistoryStats,
     searched::{self, SearchStats, Searcher},
-    table::{self, Relation, Row, Section},
+    table::{self, Row, Section},
     web,
     workload::Counts,
 };
@@ -85,43 +85,27 @@ fn rates_section(machine: &str, rates: &Rates) -> Section {
             (title, Counts { entries, messages: 16 * entries, seconds: 1.0 })
         }
     };
-    let row = |label: &str, unit, target, relation, measured| Row {
-        label: label.to_owned(),
-        target,
-        relation,
-        measured,
-        unit,
-    };
     let Rates { kernel, recorded, programmed, .. } = rates;
     let targets = JAVASCRIPT_FACTOR * JAVASCRIPT_MESSAGES_PER_SECOND;
     let rows = vec![
-        row(
+        Row::at_least(
             "committed entries (target: 1.5 × raft-rs)",
             "entries/s",
             PEER_FACTOR * peer.entries_per_second(),
-            Relation::AtLeast,
             kernel.entries_per_second(),
         ),
-        row(
-            "messages delivered",
-            "messages/s",
-            peer.messages_per_second(),
-            Relation::AtLeast,
-            kernel.messages_per_second(),
-        ),
-        row("messages per entry", "messages", peer.messages_per_entry(), Relation::AtMost, kernel.messages_per_entry()),
-        row(
+        Row::at_least("messages delivered", "messages/s", peer.messages_per_second(), kernel.messages_per_second()),
+        Row::at_most("messages per entry", "messages", peer.messages_per_entry(), kernel.messages_per_entry()),
+        Row::at_least(
             "messages with recording (target: 10 × a JavaScript model)",
             "messages/s",
             targets,
-            Relation::AtLeast,
             recorded.messages_per_second(),
         ),
-        row(
+        Row::at_least(
             "a learner's Raft in QuickJS (target: 1/30 of ours)",
             "steps/s",
             programmed.rust / 30.0,
-            Relation::AtLeast,
             programmed.javascript,
         ),
     ];
@@ -142,17 +126,10 @@ fn history() -> Result<HistoryStats> {
 }
 
 fn history_section(stats: &HistoryStats) -> Section {
-    let row = |label: &str, unit, target, measured| Row {
-        label: label.to_owned(),
-        target,
-        relation: Relation::AtMost,
-        measured,
-        unit,
-    };
     let rows = vec![
-        row("seek, median of 200", "ms", SEEK_MS, stats.seek_median_ms),
-        row("seek, worst", "ms", SEEK_MS, stats.seek_worst_ms),
-        row("memory", "MB", HISTORY_MB, stats.bytes as f64 / 1e6),
+        Row::at_most("seek, median of 200", "ms", SEEK_MS, stats.seek_median_ms),
+        Row::at_most("seek, worst", "ms", SEEK_MS, stats.seek_worst_ms),
+        Row::at_most("memory", "MB", HISTORY_MB, stats.bytes as f64 / 1e6),
     ];
     Section { title: "A history of 100,000 events under client load, native".to_owned(), rows }
 }
@@ -164,7 +141,7 @@ fn linear_section() -> Section {
     let rows = shapes.map(|((clients, operations, target), (flaw, kind))| {
         let (median, worst) = linear::milliseconds(Shape { clients, operations, flaw });
         let label = format!("{clients} clients, {operations} operations, {kind} (worst seed {worst:.2})");
-        Row { label, target, relation: Relation::AtMost, measured: median, unit: "ms" }
+        Row::at_most(&label, "ms", target, median)
     });
     let title =
         "Linearizability of key-value histories, native, median of 7 seeds; targets: porcupine on its own files";
@@ -176,43 +153,17 @@ fn search_section(all: &[(Searcher, usize, SearchStats); 4]) -> Section {
         let found = all.iter().find(|(other, count, _)| (*other, *count) == (searcher, threads));
         found.map(|(.., stats)| *stats).expect("every search was measured")
     };
-    let row = |label: &str, unit, target, relation, measured| Row {
-        label: label.to_owned(),
-        target,
-        relation,
-        measured,
-        unit,
-    };
     let (one, two) = (of(Searcher::Ours, 1), of(Searcher::Ours, 2));
     let (theirs, theirs_two) = (of(Searcher::Theirs, 1), of(Searcher::Theirs, 2));
     let rate = SearchStats::states_per_second;
     let mut rows = vec![
-        row(
-            "one thread (target: 2 × stateright)",
-            "states/s",
-            SEARCH_FACTOR * rate(&theirs),
-            Relation::AtLeast,
-            rate(&one),
-        ),
-        row(
-            "two threads (target: 1.5 × one thread)",
-            "states/s",
-            THREADS_FACTOR * rate(&one),
-            Relation::AtLeast,
-            rate(&two),
-        ),
-        row(
-            "two threads (target: stateright with two threads)",
-            "states/s",
-            rate(&theirs_two),
-            Relation::AtLeast,
-            rate(&two),
-        ),
-        row(
+        Row::at_least("one thread (target: 2 × stateright)", "states/s", SEARCH_FACTOR * rate(&theirs), rate(&one)),
+        Row::at_least("two threads (target: 1.5 × one thread)", "states/s", THREADS_FACTOR * rate(&one), rate(&two)),
+        Row::at_least("two threads (target: stateright with two threads)", "states/s", rate(&theirs_two), rate(&two)),
+        Row::at_most(
             "memory for states, as counted by the checker",
             "bytes/state",
             STATE_BYTES,
-            Relation::AtMost,
             one.per_state(one.counted),
         ),
     ];
@@ -220,7 +171,7 @@ fn search_section(all: &[(Searcher, usize, SearchStats); 4]) -> Section {
         // Skip the row if the operating system doesn't report resident memory.
         if stats.resident > 0 {
             let bytes = stats.per_state(stats.resident);
-            rows.push(row(label, "bytes/state", STATE_BYTES, Relation::AtMost, bytes));
+            rows.push(Row::at_most(label, "bytes/state", STATE_BYTES, bytes));
         }
     }
     let title = format!("A search of Raft, 3 servers, {} states; targets: stateright 0.31 in the same run", one.states);
@@ -232,6 +183,6 @@ fn worker_section(searches: &[(Searcher, usize, SearchStats); 4], measured: f64)
     let native = searches.iter().find(|(searcher, threads, _)| (*searcher, *threads) == (Searcher::Ours, 1));
     let native = native.map_or(0.0, |(.., stats)| stats.states_per_second());
     let label = format!("states per second ({:.0}% of native, target: 60%)", 100.0 * measured / native);
-    let row = Row { label, target: WORKER_SHARE * native, relation: Relation::AtLeast, measured, unit: "states/s" };
+    let row = Row::at_least(&label, "states/s", WORKER_SHARE * native, measured);
     Section { title: "The same search in the page's worker, wasm in Chromium, one thread".to_owned(), rows: vec![row] }
 }

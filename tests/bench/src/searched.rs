@@ -3,11 +3,13 @@
 use std::{env, process::Command, time::Instant};
 
 use anyhow::{Context, Result};
-use quorum_checker::{Limits, Outcome, Space, State, StateSearch};
-use quorum_kernel::{Action, Budget, Choice, Fault, LabProtocol, Timing, Trace, World};
+use quorum_checker::{Limits, Outcome, Space, StateSearch};
+use quorum_kernel::{Budget, Choice, Fault, LabProtocol, Timing, Trace, World};
 use quorum_raft::raft::Raft;
 use serde::{Deserialize, Serialize};
-use stateright::{Checker, Model, Property};
+use stateright::{Checker, Model};
+
+use crate::stateright_model::Peer;
 
 /// How many times each search runs. They take turns, and the fastest round counts.
 const ROUNDS: usize = 3;
@@ -61,33 +63,6 @@ fn space() -> Space<Raft> {
     let mut world = World::new(Raft::configure(&choice).expect("a cluster"), Timing::Asynchronous);
     world.start(&mut Trace::default());
     Space::new(world, Budget::NONE.with(Fault::Fire, 2)).checking_all()
-}
-
-struct Peer(Space<Raft>);
-
-impl Model for Peer {
-    type State = State<Raft>;
-    type Action = Action<Raft>;
-
-    fn init_states(&self) -> Vec<Self::State> {
-        vec![self.0.start().clone()]
-    }
-
-    fn actions(&self, state: &Self::State, actions: &mut Vec<Self::Action>) {
-        actions.extend(self.0.actions(state));
-    }
-
-    fn next_state(&self, before: &Self::State, action: Self::Action) -> Option<Self::State> {
-        let mut state = before.clone();
-        self.0.take(&mut state, &action, &mut Trace::default());
-        Some(state)
-    }
-
-    fn properties(&self) -> Vec<Property<Self>> {
-        vec![Property::always("all safety properties", |model: &Self, state: &Self::State| {
-            model.0.checked().zip(&state.ghosts).all(|(property, ghost)| (property.holds)(ghost, &state.world))
-        })]
-    }
 }
 
 /// Searches once, in this process.

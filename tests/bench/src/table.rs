@@ -29,6 +29,16 @@ pub struct Row {
 }
 
 impl Row {
+    /// A measurement that should be at most its target.
+    pub fn at_most(label: &str, unit: &'static str, target: f64, measured: f64) -> Self {
+        Self { label: label.to_owned(), target, relation: Relation::AtMost, measured, unit }
+    }
+
+    /// A measurement that should be at least its target.
+    pub fn at_least(label: &str, unit: &'static str, target: f64, measured: f64) -> Self {
+        Self { label: label.to_owned(), target, relation: Relation::AtLeast, measured, unit }
+    }
+
     /// How many times better the measurement is than the target, so 1 or more is good. For `About`, it's the
     /// measurement divided by the target.
     pub fn ratio(&self) -> f64 {

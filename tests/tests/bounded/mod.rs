@@ -11,31 +11,25 @@ mod protocol;
 
 use bench::c;
 use protocol::{Lease, Request};
-use quorum_checker::{Limits, Outcome, Space, StateSearch, Violation};
+use quorum_checker::{Limits, Outcome, Space, Violation};
 use quorum_kernel::{
-    Action, ActionKind, Bounds, Budget, ClockSlip, Fault, LabProtocol, Spec, Step, Timing, Trace, UNLIMITED, World,
+    Action, ActionKind, Bounds, Budget, ClockSlip, Fault, LabProtocol, Step, Timing, Trace, UNLIMITED, World,
 };
 use quorum_sim::{History, LabeledAction, Link, Recording, Scenario, TICK_US};
+use quorum_testing::search::{self, property, started};
 
 /// The widest bounds within which the lease is correct. The protocol's documentation explains why.
 const BOUNDS: Bounds = Bounds { drift: Some(6), delay: Some(1), pause: Some(1) };
 
 /// A client requests the lease, then uses the resource if it thinks it holds the lease. Up to two pauses are allowed.
 fn space(bounds: Bounds) -> Space<Lease> {
-    let config = Lease::configure(&Lease::default_choice()).expect("a cluster");
-    let mut world = World::new(config, Timing::Bounded(bounds));
-    world.start(&mut Trace::default());
+    let world = started(&Lease::default_choice(), Timing::Bounded(bounds));
     let budget = Budget::NONE.with(Fault::Fire, UNLIMITED).with(Fault::Pause, 2).with(Fault::Drop, 1);
     Space::new(world, budget).asking(vec![(c(1), Request::Ask), (c(1), Request::Use)]).checking_all()
 }
 
 fn search(bounds: Bounds) -> Outcome<Lease> {
-    let mut search = StateSearch::breadth_first(space(bounds), Limits::default());
-    loop {
-        if let Some(outcome) = search.advance(1_000, 2) {
-            return outcome;
-        }
-    }
+    search::search(space(bounds), Limits::default(), 2).1
 }
 
 fn broken(bounds: Bounds) -> Violation<Lease> {
@@ -116,12 +110,8 @@ fn ticks_are_virtual_time_and_slips_are_jumps_of_the_clock() {
 
 #[test]
 fn a_liveness_violation_is_found_and_replays() {
-    let property =
-        |id: &str| Lease::properties().iter().find(|property| property.id == id).expect("a property of the lease");
     let space = |id: &str| space(BOUNDS).checking(property(id)).within(60);
-    let outcome = |space| {
-        StateSearch::breadth_first(space, Limits::default()).advance(usize::MAX, 1).expect("the search finishes")
-    };
+    let outcome = |space| search::search(space, Limits::default(), 1).1;
     assert!(matches!(outcome(space("returned")), Outcome::Complete), "a lease expires by itself");
     // The resource is never used unless a client requests it.
     let Outcome::Broken(broken) = outcome(space("used")) else {

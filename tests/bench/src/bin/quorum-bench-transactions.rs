@@ -15,7 +15,7 @@ fn main() {}
 #[cfg(not(target_arch = "wasm32"))]
 fn main() {
     use database::{Isolation, Workload};
-    use quorum_bench::table::{self, Relation, Row, Section};
+    use quorum_bench::table::{self, Row, Section};
     use quorum_files::history::{judge_transactions, read_transactions};
 
     // The seconds and the MB, including the file's.
@@ -27,13 +27,6 @@ fn main() {
         assert!(!verdicts.expect("a valid history").contains(&quorum_isolation::Verdict::OutOfSteps), "{workload:?}");
         (start.elapsed().as_secs_f64(), f64::from(MEMORY.peak_usage_as_mb()))
     };
-    let row = |label: &str, unit, target, measured| Row {
-        label: label.to_owned(),
-        target,
-        relation: Relation::AtMost,
-        measured,
-        unit,
-    };
     for (title, workload) in [
         ("strictly serializable lists", Workload::new(Isolation::Strict, true)),
         ("registers with stale reads", Workload::new(Isolation::StaleReads, false)),
@@ -42,9 +35,9 @@ fn main() {
     ] {
         let ((few, memory), (many, _)) = (measure(workload, 100_000), measure(workload, 1_000_000));
         let rows = vec![
-            row("100,000 transactions", "s", 5.0, few),
-            row("their peak memory", "MB", 1_000.0, memory),
-            row("ten times as many", "× as long", 15.0, many / few),
+            Row::at_most("100,000 transactions", "s", 5.0, few),
+            Row::at_most("their peak memory", "MB", 1_000.0, memory),
+            Row::at_most("ten times as many", "× as long", 15.0, many / few),
         ];
         print!("{}", table::print(&[Section { title: format!("Transactions in EDN: {title}"), rows }]));
     }

@@ -102,13 +102,8 @@ fn against_theory(members: u16, all: &[PlacementStats]) -> Section {
 }
 
 fn against_peers(members: u16, all: &[PlacementStats], peers: &[(&str, PlacementStats)]) -> Section {
-    let rate = |label: String, target, name: &str| Row {
-        label,
-        target,
-        relation: Relation::AtLeast,
-        measured: named(all, name).per_second,
-        unit: "lookups/s",
-    };
+    let rate =
+        |label: String, target, name: &str| Row::at_least(&label, "lookups/s", target, named(all, name).per_second);
     let mut rows = Vec::new();
     if Some(&members) == SIZES.last() {
         rows.push(rate("ring (target: 18 million)".to_owned(), RING_PER_SECOND, RING));
