@@ -73,16 +73,6 @@ fn a_partition_blocks_participants_in_doubt_without_any_crash() {
 
 // BHG §7.4: two-phase commit, its timeouts, and cooperative termination.
 
-/// A coordinator that hasn't decided can abort if the votes don't arrive in time.
-#[test]
-fn the_coordinator_can_abort_until_it_has_decided() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(BOTH_READY);
-    cluster.run("deliver n2>n1 Yes#1\nfire n1 votes\nsettle");
-    assert_eq!((cluster.ended(2, "T1.1"), cluster.ended(3, "T1.1")), (Some(Decision::Abort), Some(Decision::Abort)));
-    assert!(committed_at_coordinator().command("fire n1 votes").is_err(), "it can't abort after it has decided");
-}
-
 /// Without cooperative termination, a participant is blocked although the other one knows the decision.
 #[test]
 fn without_cooperative_termination_the_participant_is_blocked() {

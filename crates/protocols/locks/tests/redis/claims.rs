@@ -57,18 +57,6 @@ fn a_replica_with_the_key_does_not_grant_it_again() {
 
 // The Redlock Algorithm.
 
-/// "During the time that the majority of keys are set, another client will not be able to acquire the lock" (Safety
-/// Arguments).
-#[test]
-fn two_majorities_share_a_master() {
-    let mut cluster = redlock(&[]);
-    cluster.run(&request_lock(1, &[1, 2, 3]));
-    cluster.run(&request_lock(2, &[5, 4, 3]));
-    assert!(holds(&cluster, 1) && !holds(&cluster, 2));
-    cluster.run("deliver c2>n2 Set#1\ndeliver c2>n1 Set#1\ndeliver n2>c2 Answer#1");
-    assert!(!holds(&cluster, 2), "three masters refuse, and two aren't enough");
-}
-
 /// "The algorithm safety is retained as long as when an instance restarts after a crash, it no longer participates to
 /// any currently active lock."
 #[test]

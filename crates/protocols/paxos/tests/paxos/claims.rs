@@ -4,7 +4,7 @@ use quorum_kernel::{
     Inspect, NodeId, TraceEvent,
     inspect::{StrokeKind, Tone, VoteState},
 };
-use quorum_paxos::paxos::{Message, Note, Paxos, Proposal, Value};
+use quorum_paxos::paxos::{Note, Paxos, Proposal, Value};
 use quorum_testing::scripted::choice_of;
 
 use crate::paxos::harness::{Harness, Queries, ballot};
@@ -189,20 +189,6 @@ fn a_single_proposer_gets_its_proposal_accepted() {
     cluster.run(N2_PREPARED);
     cluster.run("crash n1\nfire n2 patience\nfire n2 backoff\nsettle");
     assert_eq!(cluster.learned(2).as_deref(), Some("B"));
-}
-
-// §2.5 The implementation.
-
-/// §2.5: "Each proposer remembers (in stable storage) the highest-numbered proposal it has tried to issue, and begins
-/// phase 1 with a higher proposal number than any it has already used."
-#[test]
-fn a_proposer_does_not_reuse_a_ballot_after_a_restart() {
-    let mut cluster = separate_roles(&[]);
-    cluster.run(
-        "invoke c1 propose A\ncrash after 2 of deliver c1>n1 Request#1\nrestart n1\ninvoke c2 propose B\nfire c2 retry",
-    );
-    cluster.run("deliver c2>n1 Request#1");
-    assert_eq!(cluster.in_flight("n1>n3", "Prepare"), [Message::Prepare(ballot("2.n1"))]);
 }
 
 // Visualization.

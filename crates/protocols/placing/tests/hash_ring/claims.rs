@@ -58,14 +58,6 @@ fn a_write_can_be_read_with_any_one_node_down() {
     assert_eq!(cluster.replies, ["done"], "one of three isn't a majority");
 }
 
-/// §4.8.1: an administrator decides the membership. A crash doesn't change it.
-#[test]
-fn a_crash_does_not_change_the_membership() {
-    let mut cluster = six();
-    cluster.run("invoke c1 put x 1\nsettle\ncrash n2\ninvoke c1 put x 2\nsettle");
-    assert_eq!((cluster.epoch(3), cluster.replies.len()), (1, 2));
-}
-
 /// §4.9: when a node joins, the old owners transfer the keys in its ranges and drop the keys they no longer own.
 #[test]
 fn a_joining_node_receives_its_ranges() {

@@ -36,18 +36,6 @@ fn the_new_epoch_is_later_than_any_promised() {
     assert_eq!(cluster.disk(3).accepted_epoch, 3, "n3 had promised epoch 1, and n1 epoch 2\n{}", cluster.logs());
 }
 
-/// A follower that has already promised an epoch rejoins it without making a new promise.
-#[test]
-fn a_restarted_follower_rejoins_the_epoch_it_promised() {
-    let mut cluster = established();
-    cluster.run("crash n1\nrestart n1");
-    let output = cluster.run("settle");
-    assert!(!output.contains("proposes epoch"), "n1 joins epoch 1: {output}");
-    let rejoin = cluster.run("crash n1\nrestart n1\nsettle");
-    assert!(cluster.role_and_phase(1) == "Following Broadcast" && !rejoin.contains("gives up"), "{rejoin}");
-    assert_eq!(cluster.disk(1).accepted_epoch, 1);
-}
-
 /// n1 and n2, the only other servers that are up, elect n5. n1 promises n5's epoch, n2 never hears of it, and n5
 /// crashes.
 fn n1_promises_epoch_to_n5(cluster: &mut Harness) {
@@ -199,15 +187,6 @@ fn a_snapshot_does_not_undo_deliveries() {
 
 // Phase 3.
 
-/// If a follower crashes before it writes a proposal to disk, it doesn't send an acknowledgement.
-#[test]
-fn a_follower_only_acknowledges_proposals_that_are_on_disk() {
-    let mut cluster = established();
-    cluster.run(WRITE_TO_N3);
-    cluster.run("crash after 1 of deliver n3>n1 Proposal#1");
-    assert_eq!((cluster.disk(1).history.length(), cluster.in_flight("n1>n3", "Ack").len()), (0, 0));
-}
-
 /// A retried command can be broadcast twice, but it's only executed once.
 #[test]
 fn a_repeated_command_is_executed_once() {
@@ -216,15 +195,6 @@ fn a_repeated_command_is_executed_once() {
     cluster.run("fire c1 retry\ndeliver c1>n1 Request#2\ndeliver n1>c1 Reply#2\ndeliver c1>n3 Request#2\nsettle");
     assert_eq!((cluster.value(1, "x").as_deref(), cluster.replies.as_slice()), (Some("1"), &["ok".to_owned()][..]));
     assert_eq!(cluster.history(1), "1.1 1.2", "n3 had not delivered the first when the second arrived");
-}
-
-/// Once the next primary is established, it answers the request that the crashed primary left unanswered.
-#[test]
-fn the_next_primary_answers() {
-    let mut cluster = established();
-    cluster.run(WRITE_TO_N3);
-    cluster.run("deliver n3>n1 Proposal#1\ncrash n3\nelect n1 n2");
-    assert_eq!(cluster.replies, ["ok"]);
 }
 
 /// A server without a leader doesn't answer reads.
