@@ -52,7 +52,6 @@ impl Spec for Lease {
 
 impl LabProtocol for Lease {
     const ID: &'static str = "lease";
-    const VERSION: u32 = 1;
     const ENGLISH: &'static str = "";
     const SEARCH: SearchPlan = SearchPlan::NEW;
 

@@ -85,7 +85,6 @@ impl Spec for Beat {
 
 impl LabProtocol for Beat {
     const ID: &'static str = "beat";
-    const VERSION: u32 = 1;
     const ENGLISH: &'static str = "";
     const SEARCH: SearchPlan = SearchPlan::NEW;
 

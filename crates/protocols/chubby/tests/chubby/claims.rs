@@ -15,16 +15,14 @@ fn replicas_elect_no_other_master_during_the_master_lease_even_after_a_restart()
 
 #[test]
 fn a_master_without_its_lease_answers_no_read() {
-    let mut cell = cell("");
-    cell.run("fire n1 master-lease; invoke c2 get x; settle");
+    let cell = cell("").after("fire n1 master-lease; invoke c2 get x; settle");
     assert!(cell.replies.is_empty());
     assert!(!cell.holds(r#"{"master": {}}"#));
 }
 
 #[test]
 fn a_cached_read_needs_no_message() {
-    let mut cell = cell("");
-    cell.run("invoke c1 get x");
+    let cell = cell("").after("invoke c1 get x");
     assert_eq!(cell.count_in_flight(), 0);
     assert!(cell.holds(r#"{"read": {"client": "c1", "contents": "1"}}"#));
     assert!(!cell.holds(r#"{"read": {"client": "c2", "contents": "1"}}"#));

@@ -74,8 +74,7 @@ fn failing_over() -> Harness {
 
 #[test]
 fn step_1_the_new_master_rejects_older_epochs_and_provides_its_own() {
-    let mut cell = failing_over();
-    cell.run("fire c1 keep-alive; deliver c1>n2 KeepAlive");
+    let cell = failing_over().after("fire c1 keep-alive; deliver c1>n2 KeepAlive");
     assert_eq!(cell.in_flight("n2>c1", "WrongEpoch"), [Message::Rpc(Rpc::WrongEpoch { epoch: 2 })]);
 }
 

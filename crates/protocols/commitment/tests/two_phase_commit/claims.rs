@@ -39,8 +39,7 @@ fn all_abort_if_one_votes_no() {
 /// AC5: once all failures are repaired, every participant decides.
 #[test]
 fn all_decide_once_failures_are_repaired() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(BOTH_READY);
+    let mut cluster = Harness::of(3, 1).after(BOTH_READY);
     cluster.run("crash n1\ncrash n3\nfire n2 inquire\nsettle");
     assert!(cluster.in_doubt(2) && cluster.in_doubt(3));
     cluster.run("restart n1\nrestart n3\nfire n2 inquire\nsettle");
@@ -76,8 +75,7 @@ fn a_partition_blocks_participants_in_doubt_without_any_crash() {
 /// Without cooperative termination, a participant is blocked although the other one knows the decision.
 #[test]
 fn without_cooperative_termination_the_participant_is_blocked() {
-    let mut cluster = Harness::with("servers=3 cooperative=0");
-    cluster.run(BOTH_READY);
+    let mut cluster = Harness::with("servers=3 cooperative=0").after(BOTH_READY);
     cluster.run("deliver n2>n1 Yes#1\ndeliver n3>n1 Yes#1\ndeliver n1>n2 Commit#1\ncrash n1\ndrop n1>n3 Commit#1");
     cluster.run("fire n3 inquire\nsettle");
     assert!(cluster.in_doubt(3) && cluster.in_flight("n3>n2", "Inquiry").is_empty());

@@ -48,8 +48,7 @@ fn each_predicate_becomes_true() {
 
 #[test]
 fn predicates_are_false_for_nodes_they_do_not_apply_to() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(READY);
+    let mut cluster = Harness::of(3, 1).after(READY);
     cluster.run("crash n2\ncrash c1");
     for json in [
         r#"{"blocked": {"node": "n2"}}"#,
@@ -93,8 +92,7 @@ fn progress_shows_the_balance() {
 
 #[test]
 fn a_tally_counts_both_participants_votes() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(READY);
+    let mut cluster = Harness::of(3, 1).after(READY);
     cluster.run("deliver n2>n1 Yes#1");
     let tallies = TwoPhaseCommit::tallies(cluster.world());
     let [tally] = tallies.as_slice() else { panic!("expected exactly one transaction in progress") };

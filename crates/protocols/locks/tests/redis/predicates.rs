@@ -111,8 +111,7 @@ fn a_tally_shows_which_masters_have_set_the_key() {
     ];
     assert_eq!(votes, expected.map(|(node, state)| (node.to_owned(), state)));
     assert_eq!(tally.needed, 3);
-    let mut one: Harness<RedisLock> = harness::with(2, None, &[]);
-    one.run("invoke c1 increment");
+    let one: Harness<RedisLock> = harness::with(2, None, &[]).after("invoke c1 increment");
     assert_eq!(RedisLock::tallies(one.world()), [], "a single Redis has no votes to count");
 }
 

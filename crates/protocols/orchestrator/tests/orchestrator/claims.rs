@@ -22,8 +22,7 @@ fn scaling_down_deletes_the_last_pods() {
 
 #[test]
 fn a_marked_pod_is_replaced_in_a_replica_set_but_not_in_a_stateful_set() {
-    let mut cluster = after("", BOTH_SETS);
-    cluster.run(EVICT_N5);
+    let mut cluster = after("", BOTH_SETS).after(EVICT_N5);
     let pods = ["web-2 #2 on n6", "web-3 #3 on n5 marked", "web-4 #4 on n6", "db-0 #1 on n5 marked"];
     assert_eq!(stored(cluster.world()), pods);
     cluster.run("rejoin n5; fire n5 retry; settle");

@@ -46,8 +46,7 @@ fn without_a_proposal_nothing_is_chosen() {
 /// §2.2: "an acceptor must be allowed to accept more than one proposal."
 #[test]
 fn an_acceptor_can_accept_more_than_one_proposal() {
-    let mut cluster = separate_roles(&[]);
-    cluster.run(N1_PREPARED);
+    let mut cluster = separate_roles(&[]).after(N1_PREPARED);
     cluster.run("deliver n1>n3 Accept#1");
     cluster.run(N2_PREPARED);
     cluster.run("deliver n2>n3 Accept#1");
@@ -74,8 +73,7 @@ fn a_proposer_adopts_the_value_of_the_highest_numbered_proposal() {
 #[test]
 fn a_chosen_value_is_proposed_again_with_any_quorum() {
     for quorum in [["n3", "n4"], ["n3", "n5"], ["n4", "n5"]] {
-        let mut cluster = separate_roles(&[]);
-        cluster.run(N1_PREPARED);
+        let mut cluster = separate_roles(&[]).after(N1_PREPARED);
         cluster.run(
             "deliver n1>n3 Accept#1\ndeliver n1>n4 Accept#1\ncrash n1\ninvoke c2 propose B\ndeliver c2>n2 Request#1",
         );
@@ -90,8 +88,7 @@ fn a_chosen_value_is_proposed_again_with_any_quorum() {
 /// requests and/or responses for the proposal may arrive at their destinations long after the proposal was abandoned.)"
 #[test]
 fn responses_to_an_abandoned_proposal_are_harmless() {
-    let mut cluster = separate_roles(&[]);
-    cluster.run(N1_PREPARED);
+    let mut cluster = separate_roles(&[]).after(N1_PREPARED);
     cluster.run(
         "deliver n1>n3 Accept#1\ndeliver n1>n4 Accept#1\nfire n1 patience\ndeliver n3>n1 Accepted#1
          deliver n4>n1 Accepted#1",
@@ -105,8 +102,7 @@ fn responses_to_an_abandoned_proposal_are_harmless() {
 /// counts for its own ballot. Otherwise a server could learn a value that no majority has accepted.
 #[test]
 fn a_late_acceptance_does_not_count_for_a_later_ballot() {
-    let mut cluster = separate_roles(&[]);
-    cluster.run(N1_PREPARED);
+    let mut cluster = separate_roles(&[]).after(N1_PREPARED);
     cluster.run(
         "deliver n1>n3 Accept#1\nfire n1 patience\nfire n1 backoff\ndeliver n1>n4 Prepare#2\ndeliver n1>n5 Prepare#2",
     );
@@ -184,8 +180,7 @@ fn two_proposers_can_preempt_each_other_forever() {
 /// §2.4: without competition, a proposer "will eventually choose a high enough proposal number".
 #[test]
 fn a_single_proposer_gets_its_proposal_accepted() {
-    let mut cluster = separate_roles(&[]);
-    cluster.run(N1_PREPARED);
+    let mut cluster = separate_roles(&[]).after(N1_PREPARED);
     cluster.run(N2_PREPARED);
     cluster.run("crash n1\nfire n2 patience\nfire n2 backoff\nsettle");
     assert_eq!(cluster.learned(2).as_deref(), Some("B"));
@@ -225,8 +220,7 @@ fn a_tally_counts_promises_and_then_acceptances() {
 
 #[test]
 fn the_table_highlights_a_proposal_that_a_majority_has_accepted() {
-    let mut cluster = separate_roles(&[]);
-    cluster.run(N1_PREPARED);
+    let mut cluster = separate_roles(&[]).after(N1_PREPARED);
     cluster.run("deliver n1>n3 Accept#1");
     let accepted = |cluster: &Harness| {
         let [board] = Paxos::boards(cluster.world()).try_into().expect("one table");
@@ -241,8 +235,7 @@ fn the_table_highlights_a_proposal_that_a_majority_has_accepted() {
 
 #[test]
 fn bars_follow_a_ballot_through_its_phases() {
-    let mut cluster = separate_roles(&[]);
-    cluster.run("invoke c1 propose A");
+    let cluster = separate_roles(&[]).after("invoke c1 propose A");
     let strokes_for = |cluster: &Harness, note: Note| {
         let event = TraceEvent::Noted { node: NodeId::server(1), note };
         let strokes = Paxos::strokes(cluster.world(), &event);

@@ -44,8 +44,7 @@ fn the_other_predicates_become_true() {
 
 #[test]
 fn a_predicate_is_false_unless_every_field_matches() {
-    let mut cluster = Harness::of(3, 2);
-    cluster.run(CHOSEN);
+    let cluster = Harness::of(3, 2).after(CHOSEN);
     for json in [
         r#"{"chosen": {"value": "B"}}"#,
         r#"{"chosen": {"value": "A", "ballot": "1.n2"}}"#,

@@ -74,8 +74,7 @@ const MISSED_PREPARE: &str = "
 fn accept_does_not_promise() {
     let roles = "servers=5 clients=2 proposers=2 acceptors=3";
     for (mutant, kept) in [("", "B in 1.n2"), ("accept-does-not-promise", "A in 1.n1")] {
-        let mut cluster = Harness::with(&format!("{roles} {mutant}"));
-        cluster.run(MISSED_PREPARE);
+        let cluster = Harness::with(&format!("{roles} {mutant}")).after(MISSED_PREPARE);
         assert_eq!((cluster.learned(2).as_deref(), cluster.accepted(5).as_deref()), (Some("B"), Some(kept)));
     }
     let next_ballot = "

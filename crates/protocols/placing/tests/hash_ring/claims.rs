@@ -229,8 +229,7 @@ fn the_properties_tolerate_crashes_and_message_loss_but_not_a_lost_disk() {
             .all(|fault_model| fault_model.crash && fault_model.loss && !fault_model.wipe)
     );
     // Losing a disk does violate a property.
-    let mut cluster = new_cluster(3, None, ONE);
-    cluster.run("invoke c1 put a 1\nsettle\nwipe n2");
+    let cluster = new_cluster(3, None, ONE).after("invoke c1 put a 1\nsettle\nwipe n2");
     assert_eq!(cluster.violated, Some("acknowledged-kept"));
 }
 

@@ -65,8 +65,7 @@ fn moving_ranges_and_keys_are_marked() {
 
 #[test]
 fn a_scheme_without_points_shows_keys_but_no_ranges() {
-    let mut cluster = new_cluster(6, None, &[("placement", 1)]);
-    cluster.run("invoke c1 put x 1\nsettle");
+    let cluster = new_cluster(6, None, &[("placement", 1)]).after("invoke c1 put x 1\nsettle");
     let ring = ring(&cluster);
     assert_eq!((ring.points.len(), ring.arcs.len(), ring.keys.len()), (0, 0, 1));
     assert_eq!(ring.keys[0].holders.len(), 3);

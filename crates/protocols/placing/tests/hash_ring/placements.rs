@@ -80,8 +80,7 @@ fn keys_that_move_between_nodes_that_stay_are_counted() {
     let detail = counts.into_iter().fold(Text::new("hash-ring-moved-too-many"), |text, (name, n)| text.with(name, n));
     assert_eq!((verdict, is_guaranteed), (Verdict { holds: false, detail }, false));
     for placement in [0, 2] {
-        let mut cluster = after_join(placement);
-        cluster.run("invoke c2 leave n3\nsettle");
+        let cluster = after_join(placement).after("invoke c2 leave n3\nsettle");
         let (verdict, is_guaranteed) = only_what_must_move(&cluster);
         assert!(verdict.holds && is_guaranteed, "placement {placement}: {verdict:?}");
     }

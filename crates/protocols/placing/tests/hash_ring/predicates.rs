@@ -53,8 +53,7 @@ fn each_predicate_becomes_true() {
 
 #[test]
 fn predicates_are_false_for_nodes_they_do_not_apply_to() {
-    let mut cluster = new_cluster(3, None, ONE);
-    cluster.run("invoke c1 put a 1\nsettle\ncrash c1");
+    let cluster = new_cluster(3, None, ONE).after("invoke c1 put a 1\nsettle\ncrash c1");
     for json in [
         r#"{"view": {"node": "c1", "epoch": 1}}"#,
         r#"{"view": {"node": "n9", "epoch": 0}}"#,

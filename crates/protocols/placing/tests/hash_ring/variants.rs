@@ -34,8 +34,7 @@ fn a_server_that_rejoins_without_a_handover_has_old_data() {
     let script = "invoke c1 put x 1; settle; invoke c2 leave n2; settle; invoke c2 put x 2; settle
         invoke c2 join n2; settle; invoke c1 get x; settle";
     for (mutant, read) in [(None, "2"), (Some("switches-at-once+keeps-old-keys+pushes-views"), "1")] {
-        let mut cluster = new_cluster(5, mutant, ONE);
-        cluster.run(script);
+        let cluster = new_cluster(5, mutant, ONE).after(script);
         assert_eq!(cluster.replies, ["done", "settled", "done", "settled", read], "{mutant:?}");
     }
 }

@@ -4,8 +4,7 @@ use crate::zab::harness::{Harness, Queries};
 
 /// Three servers, with n3 as the primary in epoch 1.
 fn established() -> Harness {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run("settle");
+    let cluster = Harness::of(3, 1).after("settle");
     assert!(cluster.is_primary(3), "{}", cluster.logs());
     cluster
 }

@@ -90,8 +90,7 @@ fn each_draft_combines_two_histories_in_its_own_way() {
         ("no-promise", "1.1 2.1", true),
         ("epoch-has-id", "13.1 22.1", true),
     ] {
-        let mut cluster = Harness::of_mutant(3, 3, mutant);
-        cluster.run(script);
+        let cluster = Harness::of_mutant(3, 3, mutant).after(script);
         assert_eq!([cluster.history(1), cluster.history(3)], [history; 2], "{mutant}");
         assert_eq!(cluster.violated.is_none(), is_safe, "{mutant}: {:?}", cluster.violated);
     }

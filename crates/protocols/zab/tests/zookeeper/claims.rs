@@ -182,8 +182,7 @@ fn a_lost_disk_breaks_the_order_of_writes() {
 
 #[test]
 fn an_answer_that_shows_a_change_before_its_event_is_a_violation() {
-    let mut cluster = ensemble("");
-    cluster.run("ask c1 create /x a; ask c1 get-watch /x");
+    let cluster = ensemble("").after("ask c1 create /x a; ask c1 get-watch /x");
     let violation_after = |version| {
         let (op, mut monitor) = ("exists /x".parse::<Op>().expect("a call"), cluster.monitor().clone());
         let note = Note::Answered { op, outcome: Outcome::Version { version }, position: 9 };
