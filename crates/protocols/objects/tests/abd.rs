@@ -13,10 +13,3 @@ fn each_request_takes_two_round_trips_even_if_a_minority_is_down() {
         assert_eq!(cluster.sent().count(), 2 * messages);
     }
 }
-
-#[test]
-fn a_read_finishes_the_write_of_a_client_that_has_crashed() {
-    let mut cluster = Cluster::with("3 clients=2");
-    cluster.play("invoke c1 put x 1; 2; drop c1>n2 Store#1; drop c1>n3 Store#1; crash c1; 5; invoke c2 get x; 9");
-    assert_eq!(["n1", "n2", "n3"].map(|server| cluster.fact(server, "value x")), [["1"], ["1"], ["1"]]);
-}

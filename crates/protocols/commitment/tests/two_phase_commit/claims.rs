@@ -23,10 +23,7 @@ fn committed_at_coordinator() -> Harness {
 /// AC3: a single no vote, from either participant, aborts the transaction.
 #[test]
 fn all_abort_if_one_votes_no() {
-    let mut cluster = Harness::of(3, 2);
-    cluster.run("invoke c1 transfer A B 130\nsettle");
-    assert_eq!((cluster.ended(2, "T1.1"), cluster.ended(3, "T1.1")), (Some(Decision::Abort), Some(Decision::Abort)));
-    // Now the payee votes no, because another transfer has locked B.
+    // The payee votes no, because another transfer has locked B. The script `abort_too_little` has the payer's no.
     let mut cluster = Harness::of(4, 2);
     cluster.run(
         "invoke c1 transfer C B 10\ndeliver c1>n1 Request#1\ndeliver n1>n3 Prepare#1\ninvoke c2 transfer A B 10
