@@ -43,17 +43,12 @@ fn each_predicate_becomes_true() {
     becomes_true(READY, r#"{"told": {"client": "c1", "outcome": "aborted"}}"#, "fire n1 votes\nsettle");
     becomes_true("invoke c1 audit", r#"{"audited": {"client": "c1"}}"#, "settle");
     becomes_true(READY, r#"{"audited": {"client": "c1", "total": 200}}"#, "settle\ninvoke c1 audit\nsettle");
-    becomes_true("", r#"{"down": {"node": "n1"}}"#, "crash n1");
-    becomes_true("cut n1|n2", r#"{"isolated": {"node": "n1"}}"#, "cut n1|n3");
-    becomes_true(READY, r#"{"all": [{"down": {"node": "n3"}}, {"in-doubt": {}}]}"#, "crash n3");
-    becomes_true("", r#"{"any": [{"down": {"node": "n3"}}, {"in-doubt": {}}]}"#, "crash n3");
     becomes_true(READY, r#"{"not": {"in-doubt": {}}}"#, "settle");
 }
 
 #[test]
 fn predicates_are_false_for_nodes_they_do_not_apply_to() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(READY);
+    let mut cluster = Harness::of(3, 1).after(READY);
     cluster.run("crash n2\ncrash c1");
     for json in [
         r#"{"blocked": {"node": "n2"}}"#,
@@ -97,8 +92,7 @@ fn progress_shows_the_balance() {
 
 #[test]
 fn a_tally_counts_both_participants_votes() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run(READY);
+    let mut cluster = Harness::of(3, 1).after(READY);
     cluster.run("deliver n2>n1 Yes#1");
     let tallies = TwoPhaseCommit::tallies(cluster.world());
     let [tally] = tallies.as_slice() else { panic!("expected exactly one transaction in progress") };

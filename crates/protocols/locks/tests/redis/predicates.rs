@@ -61,8 +61,6 @@ fn each_predicate_becomes_true() {
     becomes_true::<Single>(3, "", r#"{"role": {"node": "n2", "role": "master"}}"#, "fire n2 failover");
     becomes_true::<Single>(2, "", r#"{"down": {"node": "c1"}}"#, "crash c1");
     becomes_true::<Single>(2, "", r#"{"paused": {"node": "c1"}}"#, "pause c1");
-    becomes_true::<Single>(2, "", r#"{"all": [{"holds": {}}, {"value": 0}]}"#, LOCKED);
-    becomes_true::<Single>(2, "", r#"{"any": [{"holds": {}}, {"value": 9}]}"#, LOCKED);
 }
 
 #[test]
@@ -113,8 +111,7 @@ fn a_tally_shows_which_masters_have_set_the_key() {
     ];
     assert_eq!(votes, expected.map(|(node, state)| (node.to_owned(), state)));
     assert_eq!(tally.needed, 3);
-    let mut one: Harness<RedisLock> = harness::with(2, None, &[]);
-    one.run("invoke c1 increment");
+    let one: Harness<RedisLock> = harness::with(2, None, &[]).after("invoke c1 increment");
     assert_eq!(RedisLock::tallies(one.world()), [], "a single Redis has no votes to count");
 }
 

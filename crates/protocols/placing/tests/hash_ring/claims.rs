@@ -1,5 +1,5 @@
-//! One test for each claim in the sources: Karger et al. 1997, Dynamo (DeCandia et al. 2007), and ABD (Attiya, Bar-Noy
-//! and Dolev 1995). The claims are paraphrased.
+//! The claims that no golden script shows, from Karger et al. 1997, Dynamo (DeCandia et al. 2007), and ABD (Attiya,
+//! Bar-Noy and Dolev 1995). The claims are paraphrased. `quorum-hashing` tests those about the ring alone.
 
 use quorum_hashing::Ring;
 use quorum_kernel::{LabProtocol, NodeId, Property, Spec};
@@ -32,43 +32,7 @@ fn a_key_belongs_to_the_first_point_at_or_after_its_position() {
     assert_eq!(places.owners(members, "gngektv")[0], NodeId::server(6), "the key is exactly at one of n6's points");
 }
 
-/// Monotonicity: a new node takes over some keys, and no key moves between the existing nodes.
-#[test]
-fn keys_move_only_to_the_node_that_joins() {
-    let cluster = six();
-    let (before, after) = (nodes(2..=5), nodes(2..=6));
-    let mut moved = 0;
-    for key in (0..2_000).map(|n| n.to_string()) {
-        let (old_owner, new_owner) =
-            (places(&cluster).owners(before, &key)[0], places(&cluster).owners(after, &key)[0]);
-        assert!(
-            new_owner == old_owner || new_owner == NodeId::server(6),
-            "{key} moved from {old_owner} to {new_owner}"
-        );
-        moved += usize::from(new_owner != old_owner);
-    }
-    // About one in five. The range is wide because there are only four virtual nodes per member.
-    assert!((200..=600).contains(&moved), "{moved} of 2000");
-}
-
 // Dynamo.
-
-/// §4.2: the more virtual nodes, the more even the load.
-#[test]
-fn virtual_nodes_make_the_load_even() {
-    let largest_share = |virtual_nodes| {
-        let cluster = new_cluster(10, None, &[("virtual-nodes", virtual_nodes), ("spare", 0)]);
-        let members = nodes(2..=10);
-        members.iter().map(|node| places(&cluster).share(members, node).0).max()
-    };
-    assert!(
-        largest_share(1) > largest_share(16) && largest_share(16) > largest_share(256),
-        "{:?} {:?} {:?}",
-        largest_share(1),
-        largest_share(16),
-        largest_share(256)
-    );
-}
 
 /// §4.2: when a node leaves, its keys are spread over the remaining nodes.
 #[test]
@@ -79,16 +43,6 @@ fn a_leaving_nodes_keys_are_spread_over_many_nodes() {
     let orphans = keys.filter(|key| places(&cluster).owners(before, key)[0] == NodeId::server(2));
     let successors: Nodes = orphans.map(|key| places(&cluster).owners(after, &key)[0]).collect();
     assert!(successors.len() >= 6, "{successors}");
-}
-
-/// §4.3: replicas are on the next distinct nodes on the ring. Points of a node that already has a replica are skipped.
-#[test]
-fn replicas_are_on_distinct_nodes() {
-    let cluster = six();
-    for key in letters() {
-        let owners = places(&cluster).owners(nodes(2..=5), &key);
-        assert_eq!((owners.len(), owners.iter().copied().collect::<Nodes>().len()), (3, 3), "{key}");
-    }
 }
 
 /// §4.5: a read majority and a write majority always share a replica, so one of three nodes can be down.
@@ -102,14 +56,6 @@ fn a_write_can_be_read_with_any_one_node_down() {
     let mut cluster = new_cluster(4, None, &[("spare", 0)]);
     cluster.run("invoke c1 put x 1\nsettle\ncrash n2\ncrash n3\ninvoke c2 get x\nsettle");
     assert_eq!(cluster.replies, ["done"], "one of three isn't a majority");
-}
-
-/// §4.8.1: an administrator decides the membership. A crash doesn't change it.
-#[test]
-fn a_crash_does_not_change_the_membership() {
-    let mut cluster = six();
-    cluster.run("invoke c1 put x 1\nsettle\ncrash n2\ninvoke c1 put x 2\nsettle");
-    assert_eq!((cluster.epoch(3), cluster.replies.len()), (1, 2));
 }
 
 /// §4.9: when a node joins, the old owners transfer the keys in its ranges and drop the keys they no longer own.
@@ -160,15 +106,6 @@ fn a_later_read_never_returns_an_older_value() {
     // Now n2, the only node that got the original write, crashes too.
     cluster.run("heal c2>n4\ncrash n2\ninvoke c2 get x\nsettle");
     assert_eq!(cluster.replies, ["1", "1"]);
-}
-
-/// If a majority already has the newest value, a read takes one round.
-#[test]
-fn a_read_is_one_round_if_a_majority_agrees() {
-    let mut cluster = new_cluster(4, None, &[("spare", 0)]);
-    cluster.run("invoke c1 put x 1\nsettle\ninvoke c2 get x");
-    cluster.run("deliver c2>n2 Query#1\ndeliver c2>n3 Query#1\ndeliver n2>c2 Value#1\ndeliver n3>c2 Value#1");
-    assert_eq!(cluster.replies, ["done", "1"]);
 }
 
 /// Two concurrent writers read the same version. Their client IDs break the tie, in the same way on every node.
@@ -267,20 +204,6 @@ fn a_copy_that_arrives_after_the_switch_is_ignored() {
     assert_eq!((cluster.epoch(3), cluster.value(3, "a")), (3, None));
 }
 
-/// All replies in a quorum have to be from the same view. n2's reply from view 1 doesn't count in view 2.
-#[test]
-fn replies_from_two_views_do_not_form_a_quorum() {
-    let mut cluster = new_cluster(3, None, ONE);
-    cluster.run(
-        "invoke c1 get a\ndeliver c1>n2 Query#1\ninvoke c2 join n3\ndeliver c2>n1 Change#1\ndeliver n1>n2 Announce#1",
-    );
-    cluster.run("fire c1 retry\ndeliver c1>n2 Query#2\ndeliver n2>c1 Stale#1\ndeliver n2>c1 Value#1");
-    cluster.run("deliver c1>n3 Query#1\ndeliver n3>c1 Value#1");
-    assert!(cluster.replies.is_empty());
-    cluster.run("deliver c1>n2 Query#3\ndeliver n2>c1 Value#2");
-    assert_eq!(cluster.replies, ["nothing"]);
-}
-
 /// A node rejects a request from another view, even if it owns the key in both.
 #[test]
 fn a_node_serves_one_view() {
@@ -306,8 +229,7 @@ fn the_properties_tolerate_crashes_and_message_loss_but_not_a_lost_disk() {
             .all(|fault_model| fault_model.crash && fault_model.loss && !fault_model.wipe)
     );
     // Losing a disk does violate a property.
-    let mut cluster = new_cluster(3, None, ONE);
-    cluster.run("invoke c1 put a 1\nsettle\nwipe n2");
+    let cluster = new_cluster(3, None, ONE).after("invoke c1 put a 1\nsettle\nwipe n2");
     assert_eq!(cluster.violated, Some("acknowledged-kept"));
 }
 
