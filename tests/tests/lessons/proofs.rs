@@ -66,7 +66,10 @@ fn generated(game: &Game, board: AnyBoard, dice: &mut Dice) -> Option<(Level, Bo
         .flat_map(|it| &it.misses)
         .map(|miss| Milestone { when: Some(miss.when.clone()), ..Milestone::default() });
     let goals: Vec<_> = levels().flat_map(|it| it.goal.clone()).chain(misses).collect();
-    let any_verb = Verb::ALL.map(|(_, word)| word.to_owned()).into_iter().filter(|word| word != "request");
+    let any_verb = Verb::ALL
+        .map(|(_, word)| word.to_owned())
+        .into_iter()
+        .filter(|word| !["request", "set-back"].contains(&&**word));
     let verbs: Vec<_> = levels().flat_map(|it| it.verbs.keys().cloned()).chain(any_verb).collect();
     (level.goal, level.misses) = (Vec::new(), Vec::new());
     if level.twin.is_empty() {

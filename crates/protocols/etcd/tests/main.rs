@@ -50,4 +50,4 @@ fn audits() -> Vec<Audit> {
     ]
 }
 
-quorum_testing::standard_tests!(quorum_etcd, audits: audits, too_deep_for_sweeps: "changes-before-commit", "waits-for-old-entries", "snapshot-ends-log", "stale-lessor", "flushes-together", "trusts-own-lease");
+quorum_testing::standard_tests!(quorum_etcd, audits: audits, too_deep_for_sweeps: "changes-before-commit", "waits-for-old-entries", "snapshot-ends-log", "one-follower-is-enough", "stale-lessor", "flushes-together", "trusts-own-lease");

@@ -1,14 +1,18 @@
 //! What the servers say about each step, and which of the sheet's rules has decided.
 
 use quorum_board::{Event, table::Remark};
-use quorum_common::{client::CommandResult, machine::Command};
+use quorum_common::{client::CommandResult, machine::Command, property::notes};
 use quorum_kernel::{NodeId, TraceEvent, text};
 use quorum_raft::{
     complete::{self, Message as Internal, Payload},
     raft::{Appended, ReadCheck, generic},
 };
 
-use super::{leads, server, table::seen, term};
+use super::{
+    leads,
+    table::{seen, value},
+    term,
+};
 use crate::raft_complete::{Answer, Message, Note, RaftComplete, Timer};
 
 type Step<'a> = Event<'a, RaftComplete>;
@@ -55,7 +59,7 @@ fn answer(Event { before, after, happened }: &Step<'_>, node: NodeId, sent: &Mes
     })
 }
 
-fn comment(Event { before, after, .. }: &Step<'_>, node: NodeId, note: &Note) -> Option<Remark> {
+fn comment(Event { before, after, happened }: &Step<'_>, node: NodeId, note: &Note) -> Option<Remark> {
     use generic::Note as Base;
     let (says, refuses) =
         (|rule, words| Remark::says(node, rule, words), |rule, words| Remark::refuses(node, rule, words));
@@ -67,8 +71,11 @@ fn comment(Event { before, after, .. }: &Step<'_>, node: NodeId, note: &Note) ->
         }
         Note::Raft(Base::Applied { index, entry }) if leads(after, node) => match &entry.call.as_ref()?.command {
             Payload::Command(Command::Append { key, .. }) => {
-                let [old, new] = [before, after].map(|it| server(it, node)?.raft.machine.service.machine().get(key));
-                let id = if old == new { "raft-complete-board-skips" } else { "raft-complete-board-sells" };
+                // One step can apply an order and its repetition. Only the first ones have added to the value.
+                let [old, new] = [before, after].map(|it| value(it, node, key).map_or(0, str::len));
+                let is_earlier = |(_, note): &(NodeId, &Note)| matches!(note, Note::Raft(Base::Applied { index: other, entry: it }) if other < index && it.call == entry.call);
+                let is_sale = old + notes(happened).filter(is_earlier).count() < new;
+                let id = if is_sale { "raft-complete-board-sells" } else { "raft-complete-board-skips" };
                 says("repeat", text!(id, index, person = entry.call.as_ref()?.client))
             }
             _ => says("commit", text!("raft-complete-board-commits", index)),

@@ -1,7 +1,7 @@
 //! The ends of the logs side by side, below each server's store and its voters. The store is a ticket shop: `put` sets a
 //! price, and `append` buys one ticket per character.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_board::table::{Cell, CellState, Column, Exhibit, Lease, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_common::{
@@ -130,7 +130,7 @@ fn loss(world: &Cluster, past: &Past) -> Damage {
     Some((text!("raft-complete-board-alarm-lost", index), entry.call.as_ref().map_or(leader, |call| call.client)))
 }
 
-fn value<'a>(world: &'a Cluster, node: NodeId, key: &str) -> Option<&'a str> {
+pub fn value<'a>(world: &'a Cluster, node: NodeId, key: &str) -> Option<&'a str> {
     Some(server(world, node)?.raft.machine.service.machine().get(key)?)
 }
 
@@ -262,10 +262,9 @@ fn person(world: &Cluster, past: &Past, client: NodeId) -> Person {
 /// What a client has waited for: the leader's round trips to its followers, and the forced writes of its request.
 fn cost(during: &Past, client: NodeId) -> Text {
     let own = written(during).filter(|(.., entry)| entry.call.as_ref().is_some_and(|call| call.client == client));
-    let mut places = Vec::from_iter(own.map(|(_, index, entry)| (index, entry.term)));
-    let writes = places.len();
-    places.dedup();
+    let copies = Vec::from_iter(own.map(|(_, index, entry)| (index, entry.term)));
+    let (entries, writes) = (BTreeSet::from_iter(&copies).len(), copies.len());
     let confirming = Note::Raft(generic::Note::Confirming { client });
-    let rounds = places.len() + notes(during).filter(|(_, note)| **note == confirming).count();
+    let rounds = entries + notes(during).filter(|(_, note)| **note == confirming).count();
     text!("raft-complete-board-cost", rounds, writes)
 }
