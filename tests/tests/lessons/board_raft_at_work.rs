@@ -20,9 +20,9 @@ fn status(frame: &Frame, person: usize) -> String {
 fn a_write_a_read_index_read_and_a_lease_read_cost_what_the_text_says() {
     let moves = ["request c1 put price 30 at n3", "deliver n3>n2 copy", "request c2 get price at n3"];
     let frame = board("ask-first", &moves);
-    assert_eq!(status(&frame, 0), "done after 1 round trip, 2 disk writes");
-    assert_eq!(status(&frame, 1), "done after 1 round trip, 0 disk writes");
-    assert_eq!(status(&board("slow-clock", &["request c2 get price"]), 1), "done after 0 round trips, 0 disk writes");
+    assert_eq!(status(&frame, 0), "cost: 1 round trip, 2 disk writes");
+    assert_eq!(status(&frame, 1), "cost: 1 round trip, 0 disk writes");
+    assert_eq!(status(&board("slow-clock", &["request c2 get price"]), 1), "cost: 0 round trips, 0 disk writes");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The complete Raft on the board: which letters wait, and when timers can expire.
 //!
 //! A leader's heartbeats are taken for granted, so a follower only times out once it can't hear its leader, and a
-//! person doesn't while a working leader has their entry. With an election timeout of a few ticks, the board has a
+//! person doesn't while the leader works on their request. With an election timeout of a few ticks, the board has a
 //! clock, and every timer runs on it.
 
 mod remarks;
@@ -51,12 +51,12 @@ fn has_quorum(world: &Cluster, leader: NodeId) -> bool {
     super::view::configuration(&world.node(leader)).is_some_and(|configuration| configuration.voters.agree(follows))
 }
 
-/// Whether a leader that can commit is working on an entry of this client's.
+/// Whether the only leader has added an entry of this client's, which isn't committed yet.
 fn is_being_served(world: &Cluster, client: NodeId) -> bool {
-    running(world).any(|(id, disk, server)| {
-        let mut open = disk.log.raft.log.after(server.log.raft.commit_index).filter_map(|entry| entry.call.as_ref());
-        server.leads() && open.any(|call| call.client == client) && has_quorum(world, id)
-    })
+    let mut leaders = running(world).filter(|(.., server)| server.leads());
+    let (Some((_, disk, leader)), None) = (leaders.next(), leaders.next()) else { return false };
+    let own = disk.log.raft.log.after(leader.log.raft.commit_index).filter(|entry| entry.term == disk.log.raft.term);
+    own.filter_map(|entry| entry.call.as_ref()).any(|call| call.client == client)
 }
 
 impl Playable for RaftComplete {

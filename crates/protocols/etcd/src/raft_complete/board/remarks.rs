@@ -43,9 +43,13 @@ fn answer(Event { before, after, happened }: &Step<'_>, node: NodeId, sent: &Mes
             let CommandResult::Done { answer: Answer::Store(answer) } = &reply.result else { return None };
             Remark::says(node, "reader", text!("raft-complete-board-reads-alone", value = seen(answer)?))
         }
-        (_, Message::Raft(Internal::Vote(vote) | Internal::PreVoteReply(vote))) if !vote.granted && !has_note => {
-            Remark::refuses(node, "log", text!("raft-complete-board-refuses-vote"))
-        }
+        (
+            Message::Raft(Internal::RequestVote { request, .. } | Internal::PreVote(request)),
+            Message::Raft(Internal::Vote(vote) | Internal::PreVoteReply(vote)),
+        ) if !vote.granted && !has_note => match request.last < new.end() {
+            true => Remark::refuses(node, "log", text!("raft-complete-board-refuses-log")),
+            false => Remark::refuses(node, "elect", text!("raft-complete-board-refuses-term", term = request.term)),
+        },
         (_, Message::Raft(Internal::AppendResponse(response))) if response.outcome == Appended::OldTerm => {
             Remark::refuses(node, "stale", text!("raft-complete-board-outdated", term = term(after, node)))
         }
@@ -92,6 +96,7 @@ fn comment(Event { before, after, happened }: &Step<'_>, node: NodeId, note: &No
         Note::Raft(Base::LeaseExpired) => says("lease", text!("raft-complete-board-lease-ends")),
         Note::Raft(Base::Ignored { .. }) => refuses("lease", text!("raft-complete-board-has-promised")),
         Note::AsksForPreVotes { .. } => says("ask", text!("raft-complete-letter-pre-vote")),
+        Note::StaysLoyal { .. } if leads(after, node) => refuses("ask", text!("raft-complete-board-still-leads")),
         Note::StaysLoyal { .. } => refuses("ask", text!("raft-complete-board-stays-loyal")),
         Note::LostQuorum => says("quit", text!("raft-complete-board-quits")),
         Note::ChangeWaits { .. } => refuses("change", text!("raft-complete-board-change-waits")),

@@ -8,7 +8,7 @@ use quorum_common::{
     linearizable::SingleCopy,
     log::Index,
     machine::{self, Command},
-    picture::{color_of, stored},
+    picture::stored,
     property::notes,
     voters::Voters,
 };
@@ -152,8 +152,7 @@ fn shelves(world: &Cluster, past: &Past, node: NodeId) -> Vec<Exhibit> {
         || requests(past).any(|(_, request)| matches!(request, Request::Change(_)));
     let store = (!keys.is_empty() || !has_changes).then(|| shelf(text!("raft-complete-board-store"), items));
     let voters = voters(world, node).all();
-    let words = text!("raft-complete-data", data = voters.iter().collect::<Arg>());
-    let list = vec![Item { words, color: color_of(&voters.to_string()), ..Item::new("voters") }];
+    let list = Vec::from_iter(voters.iter().map(|id| Item { color: id.number().into(), ..Item::new(id) }));
     store.into_iter().chain(has_changes.then(|| shelf(text!("raft-complete-board-voters"), list))).collect()
 }
 
@@ -186,12 +185,12 @@ fn cell(world: &Cluster, past: &Past, node: NodeId, index: Index) -> Cell {
     let disk = &world.node(node).disk.log;
     let is_kept = |entry| index <= disk.snapshot_index() || disk.raft.log.get(index) == Some(entry);
     let was = written(past).filter(|(writer, at, entry)| (*writer, *at) == (node, index) && !is_kept(*entry)).last();
-    let was = was.map(|(.., entry)| token(entry));
+    let was = was.map(|(.., entry)| token(world, entry));
     if index > disk.raft.log.last_index() {
         return Cell { was, ..Cell::default() };
     }
     let entry = disk.raft.log.get(index).filter(|_| index > disk.snapshot_index());
-    let token = Some(entry.map_or(Token::saying(text!("raft-complete-picture-snapshot")), token));
+    let token = Some(entry.map_or(Token::saying(text!("raft-complete-picture-snapshot")), |entry| token(world, entry)));
     Cell {
         state: CellState::Filled,
         token,
@@ -215,7 +214,7 @@ fn written(past: &Past) -> impl Iterator<Item = (NodeId, Index, &Entry)> {
     writes.flatten()
 }
 
-fn token(Entry { term, call }: &Entry) -> Token {
+fn token(world: &Cluster, Entry { term, call }: &Entry) -> Token {
     let token = match call.as_ref().map(|call| (call, &call.command)) {
         None => Token::saying(text!("raft-complete-picture-no-op")),
         Some((_, Payload::Command(Command::Put { value, .. }))) => {
@@ -229,7 +228,8 @@ fn token(Entry { term, call }: &Entry) -> Token {
             Token::saying(text!("raft-complete-board-joint"))
         }
         Some((_, Payload::Configuration(next))) => {
-            Token::saying(text!("raft-complete-picture-voters", count = next.voters.all().len()))
+            let out = || world.members().server_ids().filter(|id| !next.voters.all().contains(*id));
+            Token::saying(text!("raft-complete-board-without", count = out().count(), servers = out().collect::<Arg>()))
         }
     };
     Token { era: Some(*term as u32), ..token }
@@ -256,7 +256,10 @@ fn person(world: &Cluster, past: &Past, client: NodeId) -> Person {
         (_, Answer::Store(answer)) => seen(answer).map(Token::saying),
         (_, Answer::Done) => None,
     };
-    Person { prize, ..Person::new(client, cost(during, client), Mood::Happy) }
+    // The cost is there to compare reads with writes.
+    let has_read = requests(past).any(|(_, request)| matches!(request, Request::Store(command) if command.is_read()));
+    let status = if has_read { cost(during, client) } else { text!("raft-complete-board-is-done") };
+    Person { prize, ..Person::new(client, status, Mood::Happy) }
 }
 
 /// What a client has waited for: the leader's round trips to its followers, and the forced writes of its request.

@@ -121,7 +121,7 @@ raft-complete-era = term { $term }: { $node } leads
 # The rule sheet.
 raft-complete-rules-state = On disk, a server keeps its term, its vote, its log and its latest snapshot. It uses the latest configuration in its log, committed or not. A leader also knows which members have answered lately, and which changes are waiting.
 raft-complete-rule-log = Basic Raft.
-raft-complete-rule-log-about = Vote, replicate, commit and apply as in Raft. Only count the voters of your latest configuration. Before a read, confirm that you still lead.
+raft-complete-rule-log-about = Vote, replicate, commit and apply as in Raft. Only count the voters of your latest configuration. Before a read, confirm that you still lead, unless you have a lease.
 raft-complete-rule-request = Request.
 raft-complete-rule-request-about = As the leader, accept a client’s request, and answer when it’s done. If you aren’t the leader, redirect the client to the leader.
 raft-complete-rule-ask = Ask first.
@@ -139,7 +139,7 @@ raft-complete-rule-joint-about = To replace a voter, first add a configuration t
 raft-complete-rule-leave = Leave.
 raft-complete-rule-leave-about = As the leader, send a last heartbeat to a server whose removal is committed. If you’re no longer a voter yourself, step down once that change is committed.
 raft-complete-rule-transfer = Transfer.
-raft-complete-rule-transfer-about = As the leader, stop accepting writes. Once the target has your whole log, send it TimeoutNow, which makes it start an election without PreVote. Give up after an election timeout.
+raft-complete-rule-transfer-about = As the leader, stop accepting writes. Once the target has your whole log, send it TimeoutNow, which makes it start an election without PreVote. Give up after an election timeout. With leases, refuse a transfer.
 raft-complete-rule-snapshot = Snapshot.
 raft-complete-rule-snapshot-about = Every few entries, save your state machine with its configuration and its table of clients. Only then discard old entries. After a crash, start from the snapshot.
 raft-complete-rule-install = Install.
@@ -206,7 +206,9 @@ raft-complete-board-reads-alone = My copy says { $value }.
 raft-complete-board-reads-confirmed = A majority has answered. It’s { $value }.
 raft-complete-board-reads-by-lease = My lease still runs. It’s { $value }.
 raft-complete-board-confirms = Am I still the leader? I’ll ask.
-raft-complete-board-refuses-vote = No. Your term or your log is behind.
+raft-complete-board-refuses-log = No. Your log is behind mine.
+raft-complete-board-refuses-term = No. Term { $term } is taken.
+raft-complete-board-still-leads = No. I’m still the leader.
 raft-complete-board-outdated = No. I’m in term { $term } now.
 raft-complete-board-ignores-snapshot = I’m past that snapshot.
 raft-complete-board-installs = I install the snapshot up to { $index }.
@@ -237,8 +239,13 @@ raft-complete-board-alarm-twice = { $person } pays twice!
 raft-complete-board-alarm-lost = Committed entry { $index } is lost!
 raft-complete-board-is-idle = hasn’t asked yet
 raft-complete-board-is-waiting = has no answer yet
+raft-complete-board-is-done = is told “done”
+raft-complete-board-without = { $count ->
+    [0] all vote
+   *[other] no { $servers }
+}
 raft-complete-board-is-refused = was refused
-raft-complete-board-cost = done after { $rounds } { $rounds ->
+raft-complete-board-cost = cost: { $rounds } { $rounds ->
     [one] round trip
    *[other] round trips
 }, { $writes } { $writes ->
