@@ -52,7 +52,7 @@ impl Playable for RedisLock {
         if is_about_to_write(world, node) && is_due(&Timer::Valid) {
             return None;
         }
-        world.timers(node).copied().filter(|timer| *timer != Timer::Use && is_due(timer)).min()
+        world.timers(node).copied().find(|timer| *timer != Timer::Use && is_due(timer))
     }
 
     fn timeout(_: &World<Self>, _: NodeId) -> &'static [Timer] {
@@ -135,25 +135,24 @@ fn is_about_to_write(world: &World<RedisLock>, node: NodeId) -> bool {
 
 /// A message as a programmer would write it.
 fn command(message: &Message) -> String {
-    match message {
-        Message::Set(Set { nx: true, px: Some(_), .. }) => "SET NX PX".to_owned(),
-        Message::Set(Set { nx: true, .. }) => "SET NX".to_owned(),
-        Message::Set(_) => "SET".to_owned(),
-        Message::Get { .. } => "GET".to_owned(),
-        Message::Delete { compare: true, .. } => "DELEX IFEQ".to_owned(),
-        Message::Delete { .. } => "DEL".to_owned(),
-        Message::Extend { .. } | Message::Renew { .. } => "PEXPIRE".to_owned(),
-        Message::Replicate(_) => "Replicate".to_owned(),
-        Message::Read(_) => "Read".to_owned(),
-        Message::Value { value: Some(value), .. } => format!("Value({value})"),
-        Message::Write { value, .. } => format!("Write({value})"),
+    let words = match message {
+        Message::Set(Set { nx: true, px: Some(_), .. }) => "SET NX PX",
+        Message::Set(Set { nx: true, .. }) => "SET NX",
+        Message::Set(_) => "SET",
+        Message::Get { .. } => "GET",
+        Message::Delete { compare: true, .. } => "DELEX IFEQ",
+        Message::Delete { .. } => "DEL",
+        Message::Extend { .. } | Message::Renew { .. } => "PEXPIRE",
+        Message::Replicate(_) => "Replicate",
+        Message::Read(_) => "Read",
+        Message::Value { value: Some(value), .. } => return format!("Value({value})"),
+        Message::Write { value, .. } => return format!("Write({value})"),
         Message::Answer { outcome: Outcome::Granted { .. }, .. }
         | Message::Renewed { accepted: true, .. }
-        | Message::Written { accepted: true, .. } => "OK".to_owned(),
-        Message::Answer { .. } | Message::Renewed { .. } | Message::Value { .. } | Message::Written { .. } => {
-            "nil".to_owned()
-        }
-    }
+        | Message::Written { accepted: true, .. } => "OK",
+        Message::Answer { .. } | Message::Renewed { .. } | Message::Value { .. } | Message::Written { .. } => "nil",
+    };
+    words.to_owned()
 }
 
 /// What Redis says if it answers without setting the key.
