@@ -19,7 +19,10 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
-      - run: rustup default 1.95.0
+      - run: rustup default 1.100.1
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - uses: Swatinem/rust-cache@v2
       # Without a Chinese font, the tests would measure boxes.
       - run: sudo apt-get update && sudo apt-get -o DPkg::Lock::Timeout=600 install --yes fonts-liberation fonts-droid-fallback
@@ -35,7 +38,10 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
-      - run: rustup default 1.95.0
+      - run: rustup default 1.100.1
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - uses: Swatinem/rust-cache@v2
       - run: cargo test --workspace
       - run: cargo xtask build --quick

@@ -28,7 +28,7 @@ jobs:
     timeout-minutes: 180
     # The checks get their browsers and real servers from Debian, which takes root.
     container:
-      image: rust:1.95.0-bookworm
+      image: rust:1.100.1-bookworm
       options: --init --shm-size=2g
     defaults:
       run:
@@ -39,10 +39,10 @@ jobs:
           fetch-depth: 0
       # Git and Firefox refuse to work in folders that belong to another user.
       - run: chown root "$HOME" && git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: rustup default 1.95.0
+      - run: rustup default 1.100.1
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - uses: Swatinem/rust-cache@v2
         with:
           key: ${{ strategy.job-index }}

@@ -22,7 +22,7 @@ jobs:
       solutions: ${{ steps.list.outputs.solutions }}
     steps:
       - uses: actions/checkout@v5
-      - run: rustup default 1.95.0
+      - run: rustup default 1.100.1
       - uses: Swatinem/rust-cache@v2
       - run: cargo build --release --locked --package quorum-cli
       - id: list

@@ -23,7 +23,10 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
-      - run: rustup default 1.95.0
+      - run: rustup default 1.100.1
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - uses: Swatinem/rust-cache@v2
       # Without a Chinese font, the first screens would be laid out for boxes.
       - run: sudo apt-get update && sudo apt-get -o DPkg::Lock::Timeout=600 install --yes fonts-liberation fonts-droid-fallback

@@ -59,7 +59,7 @@ impl Game {
                 let look = (new.rules.clone(), looks(&*arena));
                 if !seen.contains(&look) {
                     seen.push(look);
-                    found.extend(Some(new).filter(|_| !is_winnable || !is_guessable(&*arena)));
+                    found.extend((!is_winnable || !is_guessable(&*arena)).then_some(new));
                 }
             }
         }

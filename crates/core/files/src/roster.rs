@@ -48,7 +48,7 @@ pub fn read(bytes: &[u8]) -> Result<Roster, Text> {
         let width = width(&start).filter(|width| *width > 1);
         (Columns::find(&start, HEADER_ROWS_MAX).is_some(), width.is_some() && *delimiter != b':', width)
     };
-    let rows = rows(&text, [b':', b'\t', b';', b','].into_iter().max_by_key(fit).unwrap_or(b','))?;
+    let rows = rows(&text, b":\t;,".iter().copied().max_by_key(fit).unwrap_or(b','))?;
     let (header, columns) =
         Columns::find(&rows, HEADER_ROWS_MAX).ok_or_else(|| missing_titles(&rows, HEADER_ROWS_MAX))?;
     let (titles, body) = (&rows[header], &rows[header + 1..]);

@@ -14,7 +14,7 @@ pub struct Lazy<T> {
 
 impl<T: Serialize> From<T> for Lazy<T> {
     fn from(value: T) -> Self {
-        Self { bytes: postcard::to_allocvec(&value).expect("plain data"), value: value.into() }
+        Self { bytes: postcard::to_vec(&value).expect("plain data"), value: value.into() }
     }
 }
 
@@ -58,7 +58,7 @@ mod tests {
 
     #[test]
     fn a_value_is_decoded_when_it_is_read() {
-        let sent = postcard::to_allocvec(&Lazy::from(vec![7, 300])).expect("plain data");
+        let sent = postcard::to_vec(&Lazy::from(vec![7, 300])).expect("plain data");
         let received: Lazy<Vec<i32>> = postcard::from_bytes(&sent).expect("the same version");
         assert_eq!(received.value.get(), None);
         assert_eq!(*received, [7, 300]);

@@ -37,7 +37,7 @@ impl EngineRequest {
     /// # Panics
     /// Never, because it's plain data.
     pub fn to_bytes(&self) -> Vec<u8> {
-        postcard::to_allocvec(self).expect("plain data")
+        postcard::to_vec(self).expect("plain data")
     }
 
     /// Decodes a request from [`EngineRequest::to_bytes`]. `None` if another version of the page sent it.
@@ -61,7 +61,7 @@ impl WorkerMessage {
     /// # Panics
     /// Never, because it's plain data.
     pub fn to_bytes(&self) -> Vec<u8> {
-        postcard::to_allocvec(self).expect("plain data")
+        postcard::to_vec(self).expect("plain data")
     }
 
     /// Encodes [`WorkerMessage::Ready`], without the code that it takes to encode an answer.
@@ -70,7 +70,7 @@ impl WorkerMessage {
     /// Never, because it's plain data.
     pub fn ready_bytes(english: &str) -> Vec<u8> {
         // Postcard starts a variant with its index.
-        postcard::to_allocvec(&(0_u8, english)).expect("plain data")
+        postcard::to_vec(&(0_u8, english)).expect("plain data")
     }
 
     /// Decodes a message from [`WorkerMessage::to_bytes`]. `None` if another version of the engine sent it.

@@ -47,5 +47,5 @@ fn refusal(fault: Fault) -> Reply {
 }
 
 fn send(reply: &Reply) {
-    send_bytes(postcard::to_allocvec(reply).expect("plain data"));
+    send_bytes(postcard::to_vec(reply).expect("plain data"));
 }

@@ -1,6 +1,6 @@
 //! Finds out which code runs. Each basic block gets a probe, which sets one byte in a memory of its own.
 
-use wasm_encoder::{ExportKind, Instruction, MemArg, MemoryType};
+use wasm_encoder::{ExportKind, Instruction, MemArg, MemArgTarget, MemoryType};
 
 use crate::{
     module::{Function, Module, Op},
@@ -17,7 +17,12 @@ pub fn add_probes(module: &mut Module) {
         let mut code = Vec::new();
         for (op, has_probe) in function.code.iter().zip(block_starts(function)) {
             if has_probe {
-                let store = Instruction::I32Store8(MemArg { offset: probes, align: 0, memory_index });
+                let store = Instruction::I32Store8(MemArg {
+                    offset: probes,
+                    align: 0,
+                    target: MemArgTarget::Memory(memory_index),
+                    ordering: None,
+                });
                 code.extend([Instruction::I32Const(0), Instruction::I32Const(1), store].map(Op::from));
                 probes += 1;
             }

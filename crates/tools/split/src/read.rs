@@ -144,7 +144,7 @@ fn read_code<'a>(
         ensure!(is_supported(&instruction), "{instruction:?} isn't supported");
         let constant =
             if let Instruction::I32Const(value) = instruction { Some(value.cast_unsigned()) } else { offset.0 };
-        let bytes = operators.original_position() - position;
+        let bytes = usize::try_from(operators.original_position() - position)?;
         function.code.push(Op { instruction, bytes, part: Part::REST, constant, is_stack_empty, is_reachable });
     }
     Ok(())

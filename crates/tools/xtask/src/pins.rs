@@ -2,8 +2,11 @@
 
 use crate::version::Version;
 
-/// The toolchain that we test with, and the oldest one that compiles this workspace.
-pub const RUST: Version = Version { major: 1, minor: 95, patch: 0 };
+/// The toolchain that we test with. This workspace needs its minor version.
+pub const RUST: Version = Version { major: 1, minor: 100, patch: 1 };
+
+/// The oldest Node.js for the tools that come from npm.
+pub const NODE: u32 = 26;
 
 /// A program that cargo builds and installs.
 pub struct Pin {
@@ -27,7 +30,7 @@ pub struct Pin {
 pub const TRUNK: Pin = Pin {
     program: "trunk",
     package: "trunk",
-    version: "0.21.14",
+    version: "0.22.1",
     why: "the release checks try `trunk serve`",
     minutes: 4,
     options: &[],
@@ -38,7 +41,7 @@ pub const TRUNK: Pin = Pin {
 pub const WASM_TEST_RUNNER: Pin = Pin {
     program: "wasm-bindgen-test-runner",
     package: "wasm-bindgen-cli",
-    version: "0.2.126",
+    version: "0.2.132",
     why: "it runs tests in a browser",
     minutes: 2,
     // This leaves out TLS, which the test runner only needs for a browser on another machine.
@@ -62,15 +65,15 @@ pub const FUZZ: Pin = Pin {
 pub const BINARYEN: &str = "132.0.0";
 
 /// The version of the npm package `axe-core`, which checks accessibility in the browser tests.
-pub const AXE: &str = "4.14.1";
+pub const AXE: &str = "4.14.2";
 /// They check JavaScript.
-pub const TYPESCRIPT: &str = "5.9.3";
-pub const OXLINT: &str = "1.16.0";
+pub const TYPESCRIPT: &str = "7.1.2";
+pub const OXLINT: &str = "1.101.0";
 /// The type checker and the linter for Python, as pip names them.
-pub const PYTHON_LINTS: [&str; 2] = ["mypy==1.18.2", "ruff==0.14.0"];
+pub const PYTHON_LINTS: [&str; 2] = ["mypy==2.5.0", "ruff==0.17.9"];
 
 /// The version of the npm package `lighthouse`, which `cargo xtask bench` uses.
-pub const LIGHTHOUSE: &str = "12.8.2";
+pub const LIGHTHOUSE: &str = "13.9.1";
 
 #[cfg(test)]
 mod tests {
@@ -84,8 +87,8 @@ mod tests {
 
     #[test]
     fn trunk_accepts_the_version_that_the_docs_install() {
-        let line = format!("trunk-version = \">={}, <0.23\"", TRUNK.version);
-        assert!(read("Trunk.toml").lines().any(|l| l == line), "Trunk.toml is missing the line {line}");
+        let line = "trunk-version = \">=0.21.14, <0.23\"";
+        assert!(read("Trunk.toml").lines().any(|l| l == line) && TRUNK.version.starts_with("0.22."), "{line}");
         let command = format!("`cargo install --locked trunk@{}`", TRUNK.version);
         for page in ["README.md", "README.zh.md", "docs/hosting.md"] {
             assert!(read(page).contains(&command), "{page} is missing {command}");
@@ -102,12 +105,14 @@ mod tests {
     }
 
     #[test]
-    fn the_workflows_use_the_same_rust() {
+    fn the_workflows_use_the_same_rust_and_node() {
         for workflow in ["check", "full", "nightly", "pages", "release"] {
             let steps = read(&format!(".github/workflows/{workflow}.yml"));
             let rustup: Vec<_> = steps.lines().filter(|line| line.contains("rustup")).collect();
             let is_pinned = |line: &&str| line.ends_with(&format!("rustup default {RUST}"));
             assert!(!rustup.is_empty() && rustup.iter().all(is_pinned), "{workflow}: {rustup:?}");
+            let needs_node = steps.contains("xtask test") || steps.contains("xtask build");
+            assert!(!needs_node || steps.contains(&format!("node-version: {NODE}\n")), "{workflow}");
         }
     }
 

@@ -134,7 +134,8 @@ fn micromamba(project: &Project, folder: &Path) -> Result<PathBuf> {
     }
     let ((url, checksum), file) = (MICROMAMBA, folder.join("micromamba"));
     shell::run(project.command("curl").args(["--fail", "--location", url, "--output"]).arg(&file))?;
-    ensure!(format!("{:x}", Sha256::digest(fs::read(&file)?)) == checksum, "{url} has the wrong checksum");
+    let found: String = Sha256::digest(fs::read(&file)?).iter().map(|byte| format!("{byte:02x}")).collect();
+    ensure!(found == checksum, "{url} has the wrong checksum");
     shell::run(project.command("chmod").arg("+x").arg(&file))?;
     Ok(file)
 }

@@ -1,8 +1,9 @@
 //! Finds the tools that a command needs, and installs those that are missing. It prints what it does.
 
-use crate::install::{apt_install, can_apt, have, installing};
+use crate::install::{have, installing};
 use crate::pins::{self, Pin};
 use crate::project::{Project, installed_version};
+use crate::version::Version;
 use crate::{browser, clang, shell};
 use anyhow::{Context, Result, bail};
 use std::path::{Path, PathBuf};
@@ -50,8 +51,9 @@ pub fn for_site_tests(project: &Project) -> Result<()> {
 fn rust() -> Result<()> {
     let found = shell::version(&mut std::process::Command::new("rustc"));
     let found = found.with_context(|| format!("rustc is missing: {GET_RUST}"))?;
-    if found < pins::RUST {
-        bail!("this is Rust {found} and the project needs {} or later: {GET_RUST}", pins::RUST);
+    let needed = Version { patch: 0, ..pins::RUST };
+    if found < needed {
+        bail!("this is Rust {found} and the project needs {needed} or later: {GET_RUST}");
     }
     have("Rust", &found);
     Ok(())
@@ -121,7 +123,7 @@ pub fn cargo_tool(project: &Project, pin: &Pin) -> Result<()> {
 
 /// Installs wasm-opt, which only a release build needs.
 pub fn wasm_opt(project: &Project) -> Result<()> {
-    let wanted = crate::version::Version::find_in(pins::BINARYEN);
+    let wanted = Version::find_in(pins::BINARYEN);
     if wanted.is_some() && installed_version(project, "wasm-opt") == wanted {
         have("wasm-opt", &pins::BINARYEN);
         return Ok(());
@@ -164,9 +166,9 @@ fn npm_tool(project: &Project, folder: &str, name: &str, version: &str, why: &st
     Ok(package)
 }
 
-/// Installs an npm package into a folder. If npm is missing, installs it first.
+/// Installs an npm package into a folder.
 fn npm_package(project: &Project, name: &str, version: &str, why: &str, folder: &Path) -> Result<()> {
-    npm(project)?;
+    node(project)?;
     installing(name, version, why, "a few seconds", || {
         std::fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
         let mut command = project.command("npm");
@@ -175,20 +177,12 @@ fn npm_package(project: &Project, name: &str, version: &str, why: &str, folder: 
     })
 }
 
-fn npm(project: &Project) -> Result<()> {
-    if let Some(found) = installed_version(project, "npm") {
-        have("npm", &found);
-        return Ok(());
-    }
-    let packages = ["nodejs", "npm"];
-    if !can_apt() {
-        bail!(
-            "npm is missing, and wasm-opt and axe-core come from it: install Node.js from https://nodejs.org and try again"
-        );
-    }
-    installing("Node.js and npm", "of this system", "wasm-opt and axe-core come from npm", "a minute", || {
-        apt_install(project, &packages)
-    })
+fn node(project: &Project) -> Result<()> {
+    let Some(found) = installed_version(project, "node").filter(|found| found.major >= pins::NODE) else {
+        bail!("the tools from npm need Node.js {} or later: install it from https://nodejs.org", pins::NODE);
+    };
+    have("Node.js", &found);
+    Ok(())
 }
 
 /// Downloads the crates in `Cargo.lock`, so that later builds work offline.

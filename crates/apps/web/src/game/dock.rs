@@ -157,8 +157,8 @@ impl Dock<'_> {
             }
             Some(Advice::Winnable { .. }) => Some(t!("board-next-move").into()),
             Some(Advice::Lost { at, why }) => {
-                let sentence = |(speaker, words): &(Option<_>, Text)| match speaker {
-                    Some(node) => t!("board-says", node = quorum_kernel::NodeId::clone(node), words = words.clone()),
+                let sentence = |(speaker, words): &(Option<quorum_kernel::NodeId>, Text)| match speaker {
+                    Some(node) => t!("board-says", node = *node, words = words.clone()),
                     None => say(words),
                 };
                 let why = why.iter().map(sentence).collect::<Vec<_>>().join(" ");

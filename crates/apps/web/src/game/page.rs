@@ -92,7 +92,7 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
             } else {
                 set_ended.reform(|()| true)
             };
-            let on_next = Some(on_next).filter(|_| layout != Layout::EmbedStep);
+            let on_next = (layout != Layout::EmbedStep).then_some(on_next);
             html! { <GameView files={files.clone()} session={session.clone()} screen={screen.clone()} {on_next} /> }
         }
     };

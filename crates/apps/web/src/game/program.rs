@@ -24,7 +24,7 @@ pub fn start_worker(
 }
 
 pub fn send(worker: &Worker, request: &Request) {
-    let bytes = postcard::to_allocvec(request).expect("a request is plain data");
+    let bytes = postcard::to_vec(request).expect("a request is plain data");
     worker.send_value(&Uint8Array::from(&bytes[..]));
 }
 
