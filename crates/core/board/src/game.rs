@@ -9,6 +9,7 @@ pub(crate) mod writing;
 
 use std::{collections::BTreeMap, rc::Rc};
 
+use litemap::LiteMap;
 use quorum_kernel::{NodeId, Text};
 use serde::{Deserialize, Serialize};
 
@@ -83,11 +84,11 @@ pub struct Session {
     board: AnyBoard,
     game: Game,
     attacks: BTreeMap<String, Vec<String>>,
-    first_answers: BTreeMap<String, bool>,
+    first_answers: LiteMap<String, bool>,
     is_graded: bool,
     open: OpenStep,
     /// The open step and the first answers before each press.
-    past: Vec<(OpenStep, BTreeMap<String, bool>)>,
+    past: Vec<(OpenStep, LiteMap<String, bool>)>,
 }
 
 /// The open step. Everything but `saved` follows from that.
@@ -149,7 +150,11 @@ impl Session {
         }
         let index = game.steps.iter().position(|step| step.id() == saved.step).unwrap_or(0);
         let open = OpenStep::new(board, &game, index).map_err(|fault| (index, fault))?;
-        let mut session = Self { board, game, attacks, first_answers, is_graded, open, past: Vec::new() };
+        let mut session =
+            Self { board, game, attacks, first_answers: LiteMap::new(), is_graded, open, past: Vec::new() };
+        for (id, is_right) in first_answers {
+            session.first_answers.insert(id, is_right);
+        }
         if let Some(order) = saved.order {
             session.generate(order);
         }

@@ -44,7 +44,8 @@ impl<I: Iterator> CompactCollect for I {}
 /// Returns the swaps that sort a slice. `compare` takes positions in the unsorted slice.
 fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<(usize, usize)> {
     let mut sources: Vec<usize> = (0..length).collect();
-    sources.sort_by(|a, b| compare(*a, *b));
+    // The positions break ties, so the unstable sort, which has less code, gives a stable result.
+    sources.sort_unstable_by(|a, b| compare(*a, *b).then(a.cmp(b)));
     let mut swaps = Vec::new();
     // Follow each cycle of the permutation. A position that's done becomes its own source.
     for start in 0..length {

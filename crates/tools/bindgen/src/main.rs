@@ -1,6 +1,8 @@
 //! Connects a compiled program to JavaScript. wasm-bindgen's own command does the same, but it has a test runner and a
 //! web server too, and takes several times as long to compile.
 
+mod names;
+
 use anyhow::{Result, bail};
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -15,5 +17,7 @@ fn main() -> Result<()> {
         // Code that loads on demand needs the table of functions, which is one of the linker's exports.
         bindgen.web(true)?.keep_lld_exports(true);
     }
-    bindgen.input_path(program).typescript(false).omit_default_module_path(false).generate(out)
+    let mut output = bindgen.input_path(program).typescript(false).omit_default_module_path(false).generate_output()?;
+    names::shorten(output.wasm_mut().funcs.iter_mut().filter_map(|function| function.name.as_mut()).collect());
+    output.emit(out)
 }

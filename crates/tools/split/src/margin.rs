@@ -9,7 +9,7 @@ use crate::{module::Module, part::Part};
 const UNPREDICTABLE: [&str; 21] = [
     // Memory and collections.
     "dlmalloc",
-    "drop_in_place",
+    "drop_glue",
     "raw_vec",
     "vec_deque",
     "btree::node",
@@ -76,7 +76,7 @@ mod tests {
     #[test]
     fn a_key_comparison_is_in_the_core_even_if_no_hashes_collided() {
         let calls =
-            [("hashbrown::raw::find::{{closure}}", 1), ("same_key", 2), ("core::panicking::panic", 3), ("other", 0)];
+            [("hashbrown::raw::find::{closure#0}", 1), ("same_key", 2), ("core::panicking::panic", 3), ("other", 0)];
         let functions = calls.map(|(name, callee)| Function { name, ..Function::new(0, [Call(callee)]) });
         let mut module = Module { functions: functions.into(), ..Module::default() };
         add_margin(&mut module);

@@ -181,7 +181,8 @@ fn shrink(project: &Project, name: &str, out: &Path) -> Result<()> {
         shrink.args(SLOW_PASSES);
     }
     // This puts similar functions next to each other for gzip. `-Oz` is much slower, and its result is larger after gzip.
-    shrink.args(["--reorder-functions-by-name", "--debuginfo"]).arg(&named).arg("--output").arg(&named);
+    shrink.args(["--duplicate-function-elimination", "--reorder-functions-by-name", "--debuginfo"]);
+    shrink.arg(&named).arg("--output").arg(&named);
     let mut inputs = Files::default();
     inputs.add(format!("{:?}", Vec::from_iter(shrink.get_args())), fs::read(&wasm)?);
     if fs::read_to_string(&stamp).ok() != Some(inputs.hash()) {
