@@ -27,7 +27,9 @@ impl Release {
     /// The release with this commit.
     pub fn new(commit: &str) -> Self {
         let program = env::current_exe().expect("a program knows its path");
-        let target = program.ancestors().skip(1).find(|folder| !folder.ends_with("deps")).expect("it's in a folder");
+        // Tests are in folders of their own, below the programs.
+        let mut folders = program.ancestors().skip(1);
+        let target = folders.find(|it| it.ends_with("debug") || it.ends_with("release")).expect("cargo has built it");
         Self { commit: commit.to_owned(), folder: releases().join(commit), target: target.to_owned() }
     }
 

@@ -48,9 +48,9 @@ fn links_and_the_back_button_change_the_address_without_a_reload() {
         page.see("[data-lesson=majorities]");
         page.value("window.stayed = true", Value::Null);
         page.click(".brand");
-        page.click("[data-card=stale-reads] a");
-        page.see("[data-lesson=stale-reads]");
-        assert_eq!(page.value("location.href.endsWith(arg)", "/lessons/stale-reads/"), true);
+        page.click("[data-card=never-deciding] a");
+        page.see("[data-lesson=never-deciding]");
+        assert_eq!(page.value("location.href.endsWith(arg)", "/lessons/never-deciding/"), true);
         page.value("history.go(-2)", Value::Null);
         page.see("[data-lesson=majorities]");
         assert_eq!(page.value("window.stayed", Value::Null), true);

@@ -44,7 +44,7 @@ fn only_a_follower_that_has_lost_its_leader_times_out_and_bob_waits_for_a_workin
         let labels = board(step, moves).moves.into_iter().map(|offer| offer.label);
         Vec::from_iter(labels.filter_map(|label| Some(label.strip_prefix("timeout ")?.to_owned())))
     };
-    assert_eq!(timeouts("old-leader", &["cut n1|n3"]), ["n1", "n3"]);
+    assert_eq!(timeouts("old-leader", &["cut n1|n3"]), ["n3"]);
     assert_eq!(timeouts("pay-twice", &["request c2 append bob t"]), ["n1"]);
     assert_eq!(timeouts("pay-twice", &["request c2 append bob t", "crash n1"]), ["n2", "n3", "n4", "c2"]);
 }

@@ -56,7 +56,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
             (Timer::Renew, _) => self.renew(),
             (Timer::Work, Phase::Holding(_)) => self.check(),
             (Timer::Use, Phase::Holding(_)) => self.write(),
-            _ => unreachable!("{timer} is not armed in {:?}", self.state.phase),
+            _ => unreachable!("{timer} is not armed in this phase"),
         }
     }
 

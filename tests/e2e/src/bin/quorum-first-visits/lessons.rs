@@ -93,11 +93,10 @@ pub fn tours(lessons: &[Lesson]) -> Vec<Tour<'_>> {
             let entry = if lesson.engine.starts_with("engine-board-") { Entry::Home } else { Entry::Lesson };
             groups.entry(("en", Some(entry))).or_default().push(lesson);
             // Chinese text takes other branches.
-            if entry == Entry::Lesson {
-                groups.entry(("zh", Some(entry))).or_default().push(lesson);
-            }
+            groups.entry(("zh", Some(entry))).or_default().push(lesson);
         }
-        for language in lesson.screen_languages.iter().filter(|code| *code != "en" || !lesson.starts_on_parts) {
+        let is_toured = |code: &str| lesson.starts_on_parts && ["en", "zh"].contains(&code);
+        for language in lesson.screen_languages.iter().filter(|code| !is_toured(code)) {
             groups.entry((language, None)).or_default().push(lesson);
         }
     }
@@ -155,18 +154,19 @@ impl Tour<'_> {
         if lesson.is_personal {
             return false;
         }
-        if page.count(".game-view") > 0 {
-            if !lesson.screen_languages.is_empty() {
-                recording.note_screens(&lesson.id, self.language, page.first_screen());
-            }
-            page.value(PLAY_GAME, Value::Null);
-            return false;
+        let is_game = page.count(".game-view") > 0;
+        if is_game && lesson.screen_languages.iter().any(|code| code == self.language) {
+            recording.note_screens(&lesson.id, self.language, page.first_screen());
         }
-        // A phone runs other code.
-        for screen in [PHONE, LAPTOP] {
+        // A phone runs other code, and a game's board has to shrink on a short one.
+        for screen in [if is_game { Screen { width: 360, height: 640, ..PHONE } } else { PHONE }, LAPTOP] {
             page.look_on(Screen { width: screen.width, height: screen.height, ..LAPTOP });
             page.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
             page.wait_while("[data-loading], .workshop:empty, .run > [role=status]");
+        }
+        if is_game {
+            page.value(PLAY_GAME, Value::Null);
+            return false;
         }
         let has_start_button = page.value(PLAY, Value::Null) == true;
         if lesson.has_probes {
