@@ -154,20 +154,26 @@ impl Tour<'_> {
         if lesson.is_personal {
             return false;
         }
-        let is_game = page.count(".game-view") > 0;
-        if is_game && lesson.screen_languages.iter().any(|code| code == self.language) {
-            recording.note_screens(&lesson.id, self.language, page.first_screen());
-        }
-        // A phone runs other code, and a game's board has to shrink on a short one.
-        for screen in [if is_game { Screen { width: 360, height: 640, ..PHONE } } else { PHONE }, LAPTOP] {
-            page.look_on(Screen { width: screen.width, height: screen.height, ..LAPTOP });
+        // A phone runs other code.
+        let look_on = |width, height| {
+            page.look_on(Screen { width, height, ..LAPTOP });
             page.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
             page.wait_while("[data-loading], .workshop:empty, .run > [role=status]");
-        }
-        if is_game {
+        };
+        if page.count(".game-view") > 0 {
+            if lesson.screen_languages.iter().any(|code| code == self.language) {
+                recording.note_screens(&lesson.id, self.language, page.first_screen());
+            }
+            // One language plays on a phone that's so short that the board has to shrink.
+            if self.language == "zh" {
+                look_on(360, 640);
+            }
             page.value(PLAY_GAME, Value::Null);
+            look_on(LAPTOP.width, LAPTOP.height);
             return false;
         }
+        look_on(PHONE.width, PHONE.height);
+        look_on(LAPTOP.width, LAPTOP.height);
         let has_start_button = page.value(PLAY, Value::Null) == true;
         if lesson.has_probes {
             recording.note_hits(page, &lesson.engine, &[Entry::Lesson]);
