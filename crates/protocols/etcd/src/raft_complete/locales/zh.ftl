@@ -66,7 +66,7 @@ raft-complete-board-snapshot = 快照截至
 raft-complete-board-log = 日志截至
 raft-complete-data = { $data }
 raft-complete-view-picture-about = 每台服务器的日志。新的投票者名单也是一个条目，服务器一收到它就生效。
-raft-complete-picture-voters = { $count } 个投票者
+raft-complete-picture-voters = { $count } 台投票
 raft-complete-picture-no-op = 空操作
 raft-complete-picture-snapshot = 在快照中
 
