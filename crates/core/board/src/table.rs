@@ -1,6 +1,11 @@
 //! The subject of a board as plain data. Servers are columns, and their rows line up.
+//!
+//! A protocol's picture describes what each node holds, mostly as [`Item`]s. A table lays that out, and adds a game's story.
 
-use quorum_kernel::{NodeId, Text, inspect::Item};
+use quorum_kernel::{
+    NodeId, Text,
+    inspect::{Item, ItemState},
+};
 use serde::{Deserialize, Serialize};
 
 /// The state that a protocol's argument depends on, and the people who depend on it.
@@ -258,6 +263,41 @@ pub struct Remark {
     pub is_refusal: bool,
     /// The ID of the sheet's rule that has decided.
     pub rule: String,
+}
+
+impl Table {
+    /// A table without rows.
+    pub fn new(people: Vec<Person>, columns: Vec<Column>, alarm: Option<Text>) -> Self {
+        Self { people, rows: Vec::new(), columns, ring: None, alarm }
+    }
+}
+
+impl Shelf {
+    /// A shelf that has no title, and has lost nothing.
+    pub fn new(form: ShelfForm, items: Vec<Item>, places: usize) -> Self {
+        Self { title: None, form, items, lost: Vec::new(), places }
+    }
+}
+
+impl Cell {
+    /// A cell with this content, or a free one.
+    pub fn holding(token: Option<Token>) -> Self {
+        Self { state: if token.is_some() { CellState::Filled } else { CellState::Empty }, token, ..Self::default() }
+    }
+
+    /// A cell with an item of the protocol's picture, or a free one.
+    pub fn of(item: Option<&Item>) -> Self {
+        let is_final = item.is_some_and(|item| item.state == ItemState::Final);
+        Self { is_final, ..Self::holding(item.map(Token::from)) }
+    }
+}
+
+/// The owner's face, or else the words. An item whose second line names its term or epoch has that as its color.
+impl From<&Item> for Token {
+    fn from(item: &Item) -> Self {
+        let token = item.owner.map_or_else(|| Self::saying(item.words.clone()), |owner| Self::of(&owner));
+        Self { era: item.detail.is_some().then_some(item.color), ..token }
+    }
 }
 
 impl Token {

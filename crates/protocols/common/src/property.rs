@@ -79,3 +79,8 @@ pub fn notes<P: Protocol>(happened: &[TraceEvent<P>]) -> impl Iterator<Item = (N
         _ => None,
     })
 }
+
+/// One node's notes among these events.
+pub fn notes_of<P: Protocol>(happened: &[TraceEvent<P>], id: NodeId) -> impl Iterator<Item = &P::Note> {
+    notes(happened).filter(move |(node, _)| *node == id).map(|(_, note)| note)
+}

@@ -29,6 +29,13 @@ pub struct PictureSource<'a, P: Protocol> {
     pub timers: &'a [(NodeId, &'a P::Timer, u32, u32)],
 }
 
+impl<'a, P: Protocol> PictureSource<'a, P> {
+    /// A node's notes, oldest first.
+    pub fn notes_of(&self, id: NodeId) -> impl DoubleEndedIterator<Item = &'a P::Note> + use<'a, P> {
+        self.notes.iter().filter(move |(_, node, _)| *node == id).map(|(.., note)| *note)
+    }
+}
+
 /// How a message appears in a picture.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -122,6 +129,12 @@ impl Item {
     #[must_use]
     pub fn final_if(self, is_final: bool) -> Self {
         if is_final { Self { state: ItemState::Final, ..self } } else { self }
+    }
+
+    /// Makes the item wrong if the condition is true.
+    #[must_use]
+    pub fn wrong_if(self, is_wrong: bool) -> Self {
+        if is_wrong { Self { state: ItemState::Wrong, ..self } } else { self }
     }
 }
 

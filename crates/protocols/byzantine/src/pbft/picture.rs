@@ -4,12 +4,12 @@
 use std::collections::BTreeMap;
 
 use quorum_kernel::{
-    Arg, NodeId, NodeRef, Text,
-    inspect::{Cargo, Count, Item, ItemState, Picture, PictureInfo, PictureSource, Voter},
+    Arg, NodeId, NodeRef, Text, World,
+    inspect::{Cargo, Count, Item, Picture, PictureInfo, PictureSource, Voter},
     text,
 };
 
-use super::{Message, Operation, Pbft, State};
+use super::{Config, Message, Operation, Pbft, State, state::Disk};
 
 pub const PICTURE: PictureInfo<Pbft> = PictureInfo { draw, cargo };
 
@@ -54,15 +54,13 @@ fn draw(source: &PictureSource<'_, Pbft>) -> Picture {
     let earlier = stories(source, latest - 1);
     let is_disputed = earlier.values().any(|one| Some(one) != earlier.values().next());
     let (sequence, stories) = if is_disputed { (latest - 1, earlier) } else { (latest, stories(source, latest)) };
-    let executed = |id: NodeId| world.node(id).disk.log.get(sequence as usize - 1);
+    let index = sequence as usize - 1;
+    let disagree = is_split(world, |disk| disk.log.get(index));
     let (traitors, honest): (Vec<_>, Vec<_>) = world.members().server_ids().partition(|id| config.is_traitor(*id));
     let voter = |id: &NodeId| Voter { bubble: stories.get(id).copied().map(item), ..Voter::new(*id) };
     let listener = |id: &NodeId| {
         let disk = world.node(*id).disk;
-        let decision = executed(*id).map(|own| {
-            let disagrees = honest.iter().filter_map(|other| executed(*other)).any(|other| other != own);
-            Item { state: if disagrees { ItemState::Wrong } else { ItemState::Final }, ..item(own) }
-        });
+        let decision = disk.log.get(index).map(|own| item(own).final_if(true).wrong_if(disagree));
         let count = Count { voters: voters(source, *id, sequence, &stories), needed: config.quorum() as u32 };
         let status = match () {
             () if disk.is_changing => text!("pbft-changing"),
@@ -79,22 +77,41 @@ fn draw(source: &PictureSource<'_, Pbft>) -> Picture {
     }
 }
 
-/// The servers that have voted for the same operation as a replica. While it still counts, their votes have to have
-/// arrived. The pre-prepare is the primary's vote.
+/// The votes that a replica has counted, up to a quorum: the primary's proposal, its own, and those that have `arrived`.
+pub fn tally(config: &Config, id: NodeId, view: u32, arrived: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
+    // Honest votes come first, to show when a traitor's vote wasn't needed.
+    let (traitors, honest): (Vec<_>, Vec<_>) = arrived.partition(|voter| config.is_traitor(*voter));
+    let mut voters = vec![config.primary(view), id];
+    voters.dedup();
+    for voter in honest.into_iter().chain(traitors) {
+        if (config.bugs.counts_repeats || !voters.contains(&voter)) && voters.len() < config.quorum() {
+            voters.push(voter);
+        }
+    }
+    voters
+}
+
+/// Whether the honest replicas that have decided disagree. `decision` reads one from a replica's log.
+pub fn is_split<'a, T: PartialEq>(world: &'a World<Pbft>, decision: impl Fn(&'a Disk) -> Option<T>) -> bool {
+    let honest = world.servers().filter(|node| !world.config().is_traitor(node.id));
+    let mut decisions = honest.filter_map(|node| decision(node.disk));
+    decisions.next().is_some_and(|first| decisions.any(|other| other != first))
+}
+
+/// A replica forgets the votes when it executes. After that, all that were cast for its operation count.
 fn voters(source: &PictureSource<'_, Pbft>, id: NodeId, sequence: u32, stories: &Stories<'_>) -> Vec<NodeId> {
     let (node, config) = (source.world.node(id), source.world.config());
     let Some(own) = stories.get(&id) else { return Vec::new() };
-    let has_arrived = |signer: NodeId| match node.state {
-        _ if [id, config.primary(node.disk.view)].contains(&signer) || node.disk.executed() >= sequence => true,
-        Some(State::Replica(replica)) => replica.prepares.iter().any(|(proposal, signers)| {
-            (proposal.sequence, &proposal.operation) == (sequence, *own) && signers.contains(&signer)
-        }),
-        _ => false,
+    let arrived: Vec<NodeId> = match node.state {
+        _ if node.disk.executed() >= sequence => {
+            let others = stories.iter().filter(|(_, story)| *story == own).map(|(other, _)| config.signer(*other));
+            others.filter(|other| ![id, config.primary(node.disk.view)].contains(other)).collect()
+        }
+        Some(State::Replica(replica)) => {
+            let same = replica.prepares.iter().filter(|(it, _)| (it.sequence, &it.operation) == (sequence, *own));
+            same.flat_map(|(_, signers)| signers).copied().collect()
+        }
+        _ => Vec::new(),
     };
-    let mut signers: Vec<_> =
-        stories.iter().filter(|(_, story)| *story == own).map(|(id, _)| config.signer(*id)).collect();
-    signers.sort_unstable();
-    signers.dedup();
-    signers.retain(|signer| has_arrived(*signer));
-    signers
+    tally(config, id, node.disk.view, arrived.into_iter())
 }

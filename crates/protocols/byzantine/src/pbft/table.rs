@@ -5,16 +5,12 @@ use std::collections::BTreeSet;
 
 use quorum_board::{
     Playable,
-    table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token},
+    table::{Cell, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token},
 };
 use quorum_common::machine::{Answer, Command};
-use quorum_kernel::{
-    NodeId, TraceEvent, World,
-    inspect::{Item, ItemState},
-    text,
-};
+use quorum_kernel::{NodeId, TraceEvent, World, inspect::Item, text};
 
-use super::{Client, Config, Message, Operation, Pbft, State, message::Proposal};
+use super::{Client, Config, Message, Operation, Pbft, State, message::Proposal, picture};
 
 /// The thing that a lesson can give a picture and a name.
 pub const TICKET: &str = "ticket";
@@ -53,7 +49,7 @@ fn has_ticket(world: &World<Pbft>, node: NodeId) -> bool {
 pub fn draw(world: &World<Pbft>, past: &Events) -> Table {
     let (config, members) = (world.config(), world.members());
     let holders = || members.client_ids().filter(|node| has_ticket(world, *node));
-    let is_split = owners(world).any(|one| Some(one) != owners(world).next());
+    let is_split = picture::is_split(world, |disk| disk.log.iter().find_map(booker));
     let cheated = holders().find(|holder| owners(world).any(|other| other != *holder));
     let alarm = match cheated {
         _ if is_split => Some(text!("pbft-board-alarm-twice")),
@@ -126,7 +122,7 @@ fn vote(past: &Events, node: NodeId) -> Option<&Proposal> {
     votes.min_by_key(|proposal| (u32::MAX - proposal.view, proposal.sequence))
 }
 
-/// The replicas whose votes for a proposal have reached this one, up to a quorum. The proposal is the primary's vote.
+/// The votes that a replica has counted for a proposal, even if it has forgotten them since.
 fn voters(world: &World<Pbft>, past: &Events, node: NodeId, proposal: &Proposal) -> Vec<NodeId> {
     let config = world.config();
     let arrived = past.iter().filter_map(|event| match event {
@@ -135,16 +131,7 @@ fn voters(world: &World<Pbft>, past: &Events, node: NodeId, proposal: &Proposal)
         }
         _ => None,
     });
-    // Honest votes come first, to show when a traitor's vote wasn't needed.
-    let (traitors, honest): (Vec<_>, Vec<_>) = arrived.partition(|voter| config.is_traitor(*voter));
-    let mut voters = vec![config.primary(proposal.view), node];
-    voters.dedup();
-    for voter in honest.into_iter().chain(traitors) {
-        if (config.bugs.counts_repeats || !voters.contains(&voter)) && voters.len() < config.quorum() {
-            voters.push(voter);
-        }
-    }
-    voters
+    picture::tally(config, node, proposal.view, arrived)
 }
 
 /// How many Commits a prepared replica has for its vote, including its own.
@@ -163,16 +150,13 @@ fn commits(world: &World<Pbft>, past: &Events, node: NodeId) -> Cell {
     }
     let needed = world.config().quorum();
     let words = text!("pbft-board-commits", count = senders.len().min(needed), needed);
-    Cell { state: CellState::Filled, token: Some(Token::saying(words)), ..Cell::default() }
+    Cell::holding(Some(Token::saying(words)))
 }
 
 fn replica(world: &World<Pbft>, past: &Events, node: NodeId, is_split: bool) -> Column {
     let (config, disk) = (world.config(), world.node(node).disk);
     // If the seat is sold twice, the traitors' votes are those that were counted twice.
-    let ballot = |voter: NodeId, person: NodeId| Item {
-        state: if is_split && config.is_traitor(voter) { ItemState::Wrong } else { ItemState::Open },
-        ..Item::of(person, voter)
-    };
+    let ballot = |voter: NodeId, person: NodeId| Item::of(person, voter).wrong_if(is_split && config.is_traitor(voter));
     let choice = |server| vote(past, server).and_then(|proposal| Some((proposal, booker(&proposal.operation)?)));
     let (status, title, items, seat) = if config.is_traitor(node) {
         let mut people: Vec<_> = config.servers_of(node).filter_map(choice).map(|(_, person)| person).collect();
@@ -183,10 +167,8 @@ fn replica(world: &World<Pbft>, past: &Events, node: NodeId, is_split: bool) -> 
         let (own, seat) = (choice(node), owner(world, node));
         let ballots = |(proposal, person)| {
             let voters = voters(world, past, node, proposal);
-            let counted = |(index, voter): (usize, &NodeId)| {
-                let item = ballot(*voter, person);
-                if voters[..index].contains(voter) { Item { state: ItemState::Wrong, ..item } } else { item }
-            };
+            let counted =
+                |(index, voter): (usize, &NodeId)| ballot(*voter, person).wrong_if(voters[..index].contains(voter));
             voters.iter().enumerate().map(counted).collect()
         };
         let items: Vec<_> = own.map(ballots).unwrap_or_default();
@@ -201,8 +183,8 @@ fn replica(world: &World<Pbft>, past: &Events, node: NodeId, is_split: bool) -> 
         };
         (status, text!("pbft-board-votes", count = items.len(), needed = config.quorum()), items, seat)
     };
-    let shelf = Shelf { title: Some(title), form: ShelfForm::Plain, items, lost: Vec::new(), places: config.quorum() };
-    let sold = |person| Cell { state: CellState::Filled, token: Some(Token::of(&person)), was: None, is_final: true };
+    let shelf = Shelf { title: Some(title), ..Shelf::new(ShelfForm::Plain, items, config.quorum()) };
+    let sold = |person| Cell { is_final: true, ..Cell::holding(Some(Token::of(&person))) };
     let round = shows_commits(config).then(|| commits(world, past, node));
     Column {
         is_leader: config.primary(disk.view) == node && !disk.is_changing,

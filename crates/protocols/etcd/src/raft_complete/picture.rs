@@ -15,7 +15,7 @@ use super::{Message, RaftComplete, State, Store, describe};
 
 pub const PICTURE: PictureInfo<RaftComplete> = PictureInfo { draw, cargo };
 
-fn item(Entry { term, call }: &Entry<Configured<Store>>) -> Item {
+pub fn item(Entry { term, call }: &Entry<Configured<Store>>) -> Item {
     let own = match call.as_ref().map(|call| (call.client, &call.command)) {
         Some((client, Payload::Command(command))) => Item::of(client, command),
         Some((_, payload @ Payload::Configuration(next))) => {
@@ -29,12 +29,18 @@ fn item(Entry { term, call }: &Entry<Configured<Store>>) -> Item {
     Item { detail: own.detail.or(Some(text!("raft-complete-term", term))), color: *term as u32, ..own }
 }
 
-/// What a server has at an index of its log.
+/// What a server has at an index of its log, which can be a part of its snapshot.
 pub fn entry(world: &World<RaftComplete>, id: NodeId, index: Index) -> Item {
     let (node, snapshot) = (world.node(id), text!("raft-complete-picture-snapshot"));
     let server = node.state.and_then(State::server).map(|server| &server.log);
-    let item = node.disk.log.raft.log.get(index).map_or(Item { words: snapshot, ..Item::new(Item::SNAPSHOT) }, item);
+    let item = kept(world, id, index).map_or(Item { words: snapshot, ..Item::new(Item::SNAPSHOT) }, item);
     item.final_if(index <= describe::committed(server, &node.disk.log))
+}
+
+/// The entry at an index, unless the server's snapshot covers it.
+pub fn kept(world: &World<RaftComplete>, id: NodeId, index: Index) -> Option<&Entry<Configured<Store>>> {
+    let disk = &world.node(id).disk.log;
+    disk.raft.log.get(index).filter(|_| index > disk.snapshot_index())
 }
 
 fn draw(&PictureSource { world, .. }: &PictureSource<'_, RaftComplete>) -> Picture {

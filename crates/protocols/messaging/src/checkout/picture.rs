@@ -51,10 +51,6 @@ fn row(kind: &str, order: OrderId, words: Text) -> Item {
     Item { words, ..Item::of(order.customer, format!("{kind} {order}")) }
 }
 
-fn wrong_if(is_wrong: bool, item: Item) -> Item {
-    if is_wrong { Item { state: ItemState::Wrong, ..item } } else { item }
-}
-
 pub fn message(Envelope { order, body }: Envelope) -> Item {
     row("message", order, body.words())
 }
@@ -158,7 +154,7 @@ pub fn orders(world: &Shop) -> Table {
         let is_stuck = is_stuck(world, id);
         let detail = Some(if is_stuck { text!("checkout-row-stuck") } else { detail });
         let item = Item { detail, ..row("order", id, text!("checkout-row-order")) };
-        wrong_if(is_stuck, item.final_if(order.status == Status::Confirmed))
+        item.final_if(order.status == Status::Confirmed).wrong_if(is_stuck)
     });
     table(text!("checkout-table-orders"), rows, ROWS_MAX)
 }
@@ -172,7 +168,7 @@ pub fn tickets(world: &Shop) -> Table {
             TicketState::Released => ("checkout-row-released", false),
         };
         let item = Item { detail: Some(text!(detail)), ..row("ticket", order, text!("checkout-row-ticket", number)) };
-        wrong_if(is_wrong, item.final_if(state == TicketState::Shipped))
+        item.final_if(state == TicketState::Shipped).wrong_if(is_wrong)
     });
     table(text!("checkout-table-tickets"), rows, ROWS_MAX)
 }
@@ -198,7 +194,7 @@ pub fn statement(world: &Shop, notes: &Notes<'_>) -> Table {
     let rows = calls.iter().enumerate().map(|(index, own)| {
         let is_repeat = calls[..index].iter().any(|it| (it.order, it.operation) == (own.order, own.operation));
         let is_lost = || overpaid(world, own.order) > 0 && is_at_rest(world, own.order);
-        wrong_if(own.operation != Operation::Refund && (is_repeat || is_lost()), call(*own))
+        call(*own).wrong_if(own.operation != Operation::Refund && (is_repeat || is_lost()))
     });
     let mut rows = Vec::from_iter(rows);
     if let Some((later_rows, refund)) = failed_refund(world, notes) {

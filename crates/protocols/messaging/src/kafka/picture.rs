@@ -2,6 +2,7 @@
 
 use quorum_common::picture::logs;
 use quorum_kernel::{
+    NodeId, World,
     inspect::{Cargo, Item, Picture, PictureInfo, PictureSource},
     text,
 };
@@ -10,7 +11,7 @@ use super::{Kafka, Message, State, broker::Replica, log::Record};
 
 pub const PICTURE: PictureInfo<Kafka> = PictureInfo { draw, cargo };
 
-fn item(Record { epoch, producer, value, .. }: &Record) -> Item {
+pub fn item(Record { epoch, producer, value, .. }: &Record) -> Item {
     Item { detail: Some(text!("kafka-epoch", epoch)), color: epoch + 1, ..Item::of(*producer, value) }
 }
 
@@ -18,13 +19,16 @@ pub fn first_replica(state: &State) -> Option<&Replica> {
     if let State::Broker(broker) = state { broker.replicas.get(&0) } else { None }
 }
 
+/// A broker's record at an offset. Those below the high watermark are final.
+pub fn record(world: &World<Kafka>, id: NodeId, partition: u8, offset: usize) -> Item {
+    let node = world.node(id);
+    let replica = if let Some(State::Broker(broker)) = node.state { broker.replicas.get(&partition) } else { None };
+    item(&node.disk.log(partition)[offset]).final_if(replica.is_some_and(|it| offset < it.high_watermark as usize))
+}
+
 fn draw(&PictureSource { world, .. }: &PictureSource<'_, Kafka>) -> Picture {
     let ends: Vec<_> = world.config().brokers().map(|id| (id, world.node(id).disk.log(0).len() as u64)).collect();
-    logs(&ends, &|id, position| {
-        let node = world.node(id);
-        let high_watermark = node.state.and_then(first_replica).map_or(0, |replica| replica.high_watermark);
-        item(&node.disk.log(0)[position as usize - 1]).final_if(position <= high_watermark.into())
-    })
+    logs(&ends, &|id, position| record(world, id, 0, position as usize - 1))
 }
 
 fn cargo(message: &Message) -> Cargo {

@@ -9,7 +9,8 @@ use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::{
     Cart, Counter, Crdt, Merge, Message, Request, Shop, Timer, Write,
-    table::{self, dot_name, dots},
+    picture::dots,
+    table::{self, dot_name},
     types::Dot,
 };
 

@@ -2,13 +2,14 @@
 //! and stock if those are in use.
 
 use quorum_board::table::{Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
-use quorum_kernel::{
-    NodeId, Text, TraceEvent, World,
-    inspect::{Item, ItemState},
-    text,
-};
+use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
-use super::{Cart, Config, Counter, Crdt, Merge, Request, Shop, Vector, Write, spec::undoes, types::Dot};
+use super::{
+    Cart, Config, Counter, Crdt, Merge, Request, Shop, Vector, Write,
+    picture::{self, dots},
+    spec::undoes,
+    types::Dot,
+};
 
 /// Room for two items, or for one with two dots.
 const PLACES: usize = 2;
@@ -39,11 +40,6 @@ pub fn dot_name((peer, number): Dot) -> Text {
     text!("crdt-board-dot", peer, number)
 }
 
-/// Each dot in a cart, with its item.
-pub fn dots(cart: &Cart) -> impl Iterator<Item = (&str, Dot)> {
-    cart.items.iter().flat_map(|(item, dots)| dots.iter().map(move |dot| (&**item, *dot)))
-}
-
 pub fn draw(world: &World<Crdt>, past: &[TraceEvent<Crdt>]) -> Table {
     let updates: Vec<_> = past.iter().filter_map(update).collect();
     let damages: Vec<_> = world.nodes().map(|node| (node.id, damage(node.disk, &updates))).collect();
@@ -54,7 +50,7 @@ pub fn draw(world: &World<Crdt>, past: &[TraceEvent<Crdt>]) -> Table {
         Damage::Oversold => text!("crdt-board-alarm-oversold"),
     });
     let people = damages.iter().map(|(node, damage)| person(world, *node, *damage, alarm.is_some())).collect();
-    Table { people, rows: Vec::new(), columns: Vec::new(), ring: None, alarm }
+    Table::new(people, Vec::new(), alarm)
 }
 
 fn update(event: &TraceEvent<Crdt>) -> Option<Update<'_>> {
@@ -115,23 +111,14 @@ fn person(world: &World<Crdt>, node: NodeId, damage: Option<Damage<'_>>, is_brok
 }
 
 fn shelf(title: Text, items: Vec<Item>, places: usize) -> Shelf {
-    Shelf { title: Some(title), form: ShelfForm::Plain, items, lost: Vec::new(), places }
-}
-
-fn wrong_if(is_wrong: bool) -> ItemState {
-    if is_wrong { ItemState::Wrong } else { ItemState::Open }
+    Shelf { title: Some(title), ..Shelf::new(ShelfForm::Plain, items, places) }
 }
 
 fn cart(config: &Config, cart: &Cart, damage: Option<Damage<'_>>) -> Shelf {
-    let thing = |(item, dot): (&str, Dot)| Item {
-        detail: shows_dots(config).then(|| dot_name(dot)),
-        state: wrong_if(matches!(damage, Some(Damage::Returned(wrong)) if wrong == item)),
-        ..Item::of(dot.0, item)
-    };
-    let mut items: Vec<_> = dots(cart).map(thing).collect();
-    if !shows_dots(config) {
-        items.dedup_by(|a, b| a.value == b.value);
-    }
+    let dotted = |(item, dot): (&str, Dot)| Item { detail: Some(dot_name(dot)), ..Item::of(dot.0, item) };
+    let items = if shows_dots(config) { dots(cart).map(dotted).collect() } else { picture::cart(cart) };
+    let has_returned = |item: &Item| matches!(damage, Some(Damage::Returned(wrong)) if wrong == item.value);
+    let items = items.iter().map(|item| item.clone().wrong_if(has_returned(item))).collect();
     let lost = if let Some(Damage::Missing(item)) = damage { vec![Item::new(item)] } else { Vec::new() };
     Shelf { lost, ..shelf(text!("crdt-board-cart"), items, PLACES) }
 }
@@ -145,18 +132,14 @@ fn removed(world: &World<Crdt>, cart: &Cart) -> Shelf {
 }
 
 fn sign(shop: &Shop, damage: Option<Damage<'_>>) -> Shelf {
-    let written = shop.sign.iter().map(|sign| Item {
-        detail: Some(text!("crdt-picture-stamp", timestamp = sign.timestamp)),
-        state: wrong_if(matches!(damage, Some(Damage::Overwritten(_)))),
-        ..Item::of(sign.writer, &sign.value)
-    });
+    let written =
+        picture::sign(shop).into_iter().map(|item| item.wrong_if(matches!(damage, Some(Damage::Overwritten(_)))));
     let lost = if let Some(Damage::Overwritten(value)) = damage { vec![Item::new(value)] } else { Vec::new() };
     Shelf { lost, ..shelf(text!("crdt-board-sign"), written.collect(), PLACES) }
 }
 
 fn stock(shop: &Shop) -> Shelf {
-    let count = shop.stock.value();
-    let left = Item { words: text!("crdt-board-left", count), state: wrong_if(count < 0), ..Item::new("stock") };
+    let left = Item { words: text!("crdt-board-left", count = shop.stock.value()), ..picture::stock(shop) };
     shelf(text!("crdt-board-stock"), vec![left], 1)
 }
 

@@ -2,33 +2,45 @@
 
 use quorum_common::picture::{copy, stored};
 use quorum_kernel::{
+    World,
     inspect::{Cargo, Item, Picture, PictureInfo, PictureSource, Shelf, Station},
     text,
 };
 
-use super::{CACHE, Cache, DATABASE, Message, Row, State};
+use super::{CACHE, Cache, DATABASE, Message, Row, State, spec};
 use crate::users::picture::{flow, job};
 
 pub const PICTURE: PictureInfo<Cache> = PictureInfo { draw, cargo };
 
+/// The cache's rows, each with whether the database has a newer one.
+pub fn copies(world: &World<Cache>) -> impl Iterator<Item = (&Row, bool)> {
+    let is_outdated =
+        |row: &Row| world.node(DATABASE).disk.rows.get(&row.key).is_some_and(|it| it.version > row.version);
+    spec::entries(world).into_iter().flat_map(|entries| entries.rows.values()).map(move |row| (row, is_outdated(row)))
+}
+
+/// The database's rows, each with the value that it's about to save.
+pub fn rows(world: &World<Cache>) -> impl Iterator<Item = (&Row, Option<&str>)> {
+    let node = world.node(DATABASE);
+    let running = if let Some(State::Database(own)) = node.state { Some(own) } else { None };
+    node.disk.rows.values().map(move |row| (row, running.and_then(|own| Some(&**own.next_value(&row.key)?))))
+}
+
 fn draw(source: &PictureSource<'_, Cache>) -> Picture {
     let (world, config) = (source.world, source.world.config());
-    let database = world.node(DATABASE);
-    let cached = if let Some(State::Cache(entries)) = world.node(CACHE).state { Some(&entries.rows) } else { None };
     if config.users.dials.load > 0 {
-        let jobs = match database.state {
+        let jobs = match world.node(DATABASE).state {
             Some(State::Database(own)) => own.queue.iter().map(|query| job(world, query.call)).collect(),
             _ => Vec::new(),
         };
-        let router = (CACHE, Some(text!("cache-picture-rows", count = cached.map_or(0, |rows| rows.len()))));
+        let router =
+            (CACHE, Some(text!("cache-picture-rows", count = spec::entries(world).map_or(0, |it| it.rows.len()))));
         return flow(source, vec![router], vec![Station { node: DATABASE, status: None, jobs, limit: config.queue }]);
     }
-    let is_outdated = |row: &Row| database.disk.rows.get(&row.key).is_some_and(|newest| newest.version > row.version);
-    let copies =
-        cached.into_iter().flat_map(|rows| rows.values()).map(|row| copy(&row.key, &row.value, is_outdated(row)));
-    let rows = database.disk.rows.values().map(|row| {
-        let next = if let Some(State::Database(own)) = database.state { own.next_value(&row.key) } else { None };
-        Item { detail: next.map(|value| text!("cache-picture-next", value = &**value)), ..stored(&row.key, &row.value) }
+    let copies = copies(world).map(|(row, is_outdated)| copy(&row.key, &row.value, is_outdated));
+    let rows = rows(world).map(|(row, next)| Item {
+        detail: next.map(|value| text!("cache-picture-next", value)),
+        ..stored(&row.key, &row.value)
     });
     Picture::Shelves(vec![Shelf::new(CACHE, copies), Shelf::new(DATABASE, rows)])
 }

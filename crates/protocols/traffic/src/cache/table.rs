@@ -2,13 +2,9 @@
 
 use quorum_board::table::{self, Column, Exhibit, Mood, Person, Shelf, ShelfForm, Table};
 use quorum_common::picture::stored;
-use quorum_kernel::{
-    NodeId, Text, TraceEvent, World,
-    inspect::{Item, ItemState},
-    text,
-};
+use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
-use super::{CACHE, Cache, DATABASE, Message, Row, State, Token, Visit, Write, spec, web::Phase};
+use super::{CACHE, Cache, DATABASE, Message, Row, Token, Visit, Write, picture, spec, web::Phase};
 use crate::users;
 
 /// The things that a lesson can give a picture and a name, besides its keys.
@@ -31,13 +27,8 @@ pub fn draw(world: &World<Cache>, past: &Events) -> Table {
         (None, Some(person)) => Some(text!("cache-board-alarm-stale", person)),
         (None, None) => None,
     };
-    Table {
-        people: clients().map(|node| person(world, past, node)).collect(),
-        rows: Vec::new(),
-        columns: vec![cache(world, past, alarm.is_some()), database(world)],
-        ring: None,
-        alarm,
-    }
+    let people = clients().map(|node| person(world, past, node)).collect();
+    Table::new(people, vec![cache(world, past, alarm.is_some()), database(world)], alarm)
 }
 
 /// An outdated copy that no Delete is going to remove.
@@ -75,14 +66,11 @@ fn shelf(title: Text, form: ShelfForm, items: Vec<Item>, lost: Vec<Item>) -> Exh
 
 fn cache(world: &World<Cache>, past: &Events, has_done_harm: bool) -> Column {
     let entries = spec::entries(world);
-    let is_outdated = |row: &Row| *row != world.node(DATABASE).disk.row(&row.key);
-    let copy = |row: &Row| match (is_outdated(row), has_done_harm) {
-        (true, true) => Item { state: ItemState::Wrong, ..item(row) },
+    let copy = |(row, is_outdated): (&Row, bool)| match (is_outdated, has_done_harm) {
         (true, false) => Item { color: 0, ..item(row) },
-        (false, _) => item(row),
+        _ => item(row).wrong_if(is_outdated),
     };
-    let rows = || entries.into_iter().flat_map(|entries| entries.rows.values());
-    let copies: Vec<_> = rows().map(copy).collect();
+    let copies: Vec<_> = picture::copies(world).map(copy).collect();
     // An empty cache shows the last copy that it has deleted or rejected.
     let last_set = past.iter().rev().find_map(|event| match event {
         TraceEvent::Delivered { message: Message::Set { row, .. }, .. } if copies.is_empty() => Some(item(row)),
@@ -93,21 +81,16 @@ fn cache(world: &World<Cache>, past: &Events, has_done_harm: bool) -> Column {
         let number = entries.and_then(|entries| entries.leases.values().next()).map_or(0, |token| token.serial());
         exhibits.push(Exhibit::Era { caption: text!("cache-board-valid-lease"), number });
     }
-    let status = rows().any(is_outdated).then(|| text!("cache-board-is-outdated"));
+    let status = picture::copies(world).any(|(_, is_outdated)| is_outdated).then(|| text!("cache-board-is-outdated"));
     Column { status, exhibits, ..Column::of(CACHE) }
 }
 
 fn database(world: &World<Cache>) -> Column {
-    let node = world.node(DATABASE);
-    let next = match node.state {
-        Some(State::Database(database)) => node.disk.rows.keys().find_map(|key| database.next_value(key)),
-        _ => None,
+    let status = match picture::rows(world).find_map(|(_, next)| next) {
+        Some(value) => Some(text!("cache-board-will-save", value)),
+        None => (!world.node(DATABASE).disk.deletions.is_empty()).then(|| text!("cache-board-is-deleting")),
     };
-    let status = match next {
-        Some(value) => Some(text!("cache-board-will-save", value = &**value)),
-        None => (!node.disk.deletions.is_empty()).then(|| text!("cache-board-is-deleting")),
-    };
-    let rows = node.disk.rows.values().map(item).collect();
+    let rows = picture::rows(world).map(|(row, _)| item(row)).collect();
     let exhibits = vec![shelf(text!("cache-board-price"), ShelfForm::Disk, rows, Vec::new())];
     Column { status, exhibits, ..Column::of(DATABASE) }
 }

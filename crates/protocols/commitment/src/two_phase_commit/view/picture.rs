@@ -2,7 +2,7 @@
 //! and decision.
 
 use quorum_kernel::{
-    NodeId, NodeRef, Text,
+    NodeId, NodeRef, Text, World,
     inspect::{Cargo, Count, Item, ItemState, Picture, PictureInfo, PictureSource, Voter},
     text,
 };
@@ -35,37 +35,50 @@ fn cargo(message: &Message) -> Cargo {
     if matches!(message, Message::Ack(_) | Message::Release(_)) { Cargo::Hidden } else { Cargo::Plain }
 }
 
-/// What a node has noted, latest first.
-fn notes<'a>(source: &Source<'a>, id: NodeId) -> impl Iterator<Item = &'a Note> {
-    source.notes.iter().rev().filter(move |(_, node, _)| *node == id).map(|(.., note)| *note)
+/// Whether a yes locks the account.
+pub fn has_locks(world: &World<TwoPhaseCommit>) -> bool {
+    let bugs = world.config().bugs;
+    !(bugs.no_locks || bugs.counts_promises)
+}
+
+/// A server's log, with whether each record would survive a crash.
+pub fn log<'a>(node: &NodeRef<'a, TwoPhaseCommit>) -> impl Iterator<Item = (&'a Record, bool)> + use<'a> {
+    let saved = node.disk.log.len().saturating_sub(node.unforced_writes);
+    node.disk.log.iter().enumerate().map(move |(index, record)| (record, index < saved))
+}
+
+/// Whether the coordinator has no more use for a commit.
+pub fn has_forgotten(world: &World<TwoPhaseCommit>, tx: TxId) -> bool {
+    !world.node(COORDINATOR).disk.committing.contains_key(&tx)
+}
+
+/// The participants whose yes the coordinator has, while it collects votes.
+pub fn yes_votes(world: &World<TwoPhaseCommit>, tx: TxId) -> Vec<NodeId> {
+    let Some(State::Coordinator(own)) = world.node(COORDINATOR).state else { return Vec::new() };
+    own.collecting.get(&tx).iter().flat_map(|it| it.yes.iter().copied()).collect()
 }
 
 fn coordinator(source: &Source<'_>, tx: TxId, participants: [NodeId; 2]) -> Voter {
-    let node = source.world.node(COORDINATOR);
     let is_about =
         |note: &&Note| matches!(note, Note::Decided { tx: own, .. } | Note::Forgot { tx: own } if *own == tx);
-    let decided = match notes(source, COORDINATOR).find(is_about) {
-        _ if node.disk.committing.contains_key(&tx) => Some(Decision::Commit),
+    let decided = match source.notes_of(COORDINATOR).rev().find(is_about) {
+        _ if !has_forgotten(source.world, tx) => Some(Decision::Commit),
         Some(Note::Decided { decision, .. }) => Some(*decision),
         // It only has commits to forget.
         other => other.map(|_| Decision::Commit),
     };
-    let is_forgotten = decided == Some(Decision::Commit) && !node.disk.committing.contains_key(&tx);
+    let is_forgotten = decided == Some(Decision::Commit) && has_forgotten(source.world, tx);
     let bubble = decided.map(decision).map(|item| match is_forgotten {
         true => Item { detail: Some(text!("tpc-picture-forgotten")), state: ItemState::Open, ..item },
         false => item,
     });
-    let voters = match node.state {
-        _ if decided == Some(Decision::Commit) => participants.to_vec(),
-        Some(State::Coordinator(own)) => own.collecting.get(&tx).iter().flat_map(|it| it.yes.iter().copied()).collect(),
-        _ => Vec::new(),
-    };
+    let voters = if decided == Some(Decision::Commit) { participants.to_vec() } else { yes_votes(source.world, tx) };
     Voter { bubble, count: Some(Count { voters, needed: 2 }), ..Voter::new(COORDINATOR) }
 }
 
 fn participant(source: &Source<'_>, id: NodeId, tx: TxId, both: [NodeId; 2]) -> Voter {
     let node = source.world.node(id);
-    let vote = notes(source, id).find_map(|note| match note {
+    let vote = source.notes_of(id).rev().find_map(|note| match note {
         Note::Voted { tx: own, vote } if *own == tx => Some(if *vote == Vote::Yes {
             Item { detail: Some(storage_of_yes(&node, tx)), ..item("yes", text!("tpc-picture-yes"), AGREES) }
         } else {
@@ -76,10 +89,8 @@ fn participant(source: &Source<'_>, id: NodeId, tx: TxId, both: [NodeId; 2]) -> 
     let state = |id: NodeId| source.world.node(id).disk.state_of(tx);
     let decision = state(id).map(|own| match own {
         TransactionState::InDoubt(_) => {
-            let bugs = source.world.config().bugs;
-            let is_locked = !bugs.no_locks && !bugs.counts_promises;
             let words = match node.disk.in_doubt.len() {
-                _ if is_locked => text!("tpc-picture-locked"),
+                _ if has_locks(source.world) => text!("tpc-picture-locked"),
                 1 => text!("tpc-picture-in-doubt"),
                 n => text!("tpc-picture-in-doubt-often", n),
             };
@@ -87,10 +98,7 @@ fn participant(source: &Source<'_>, id: NodeId, tx: TxId, both: [NodeId; 2]) -> 
         }
         TransactionState::Ended(own) => {
             let differs = |id| matches!(state(id), Some(TransactionState::Ended(other)) if other != own);
-            Item {
-                state: if both.into_iter().any(differs) { ItemState::Wrong } else { ItemState::Final },
-                ..decision(own)
-            }
+            decision(own).wrong_if(both.into_iter().any(differs))
         }
     });
     Voter { bubble: vote, decision, ..Voter::new(id) }
@@ -98,8 +106,7 @@ fn participant(source: &Source<'_>, id: NodeId, tx: TxId, both: [NodeId; 2]) -> 
 
 /// Where a participant keeps its yes while it waits for the decision.
 fn storage_of_yes(node: &NodeRef<'_, TwoPhaseCommit>, tx: TxId) -> Text {
-    let mut forced = node.disk.log.iter().take(node.disk.log.len().saturating_sub(node.unforced_writes));
-    let is_forced = forced.any(|record| matches!(record, Record::Prepared { tx: own, .. } if *own == tx));
+    let is_forced = log(node).any(|line| matches!(line, (Record::Prepared { tx: own, .. }, true) if *own == tx));
     match node.disk.state_of(tx) {
         Some(TransactionState::Ended(_)) => text!("tpc-picture-voted"),
         Some(TransactionState::InDoubt(_)) if is_forced => text!("tpc-picture-on-disk"),
@@ -109,7 +116,7 @@ fn storage_of_yes(node: &NodeRef<'_, TwoPhaseCommit>, tx: TxId) -> Text {
 }
 
 fn draw(source: &Source<'_>) -> Picture {
-    let latest = notes(source, COORDINATOR).find_map(|note| match note {
+    let latest = source.notes_of(COORDINATOR).rev().find_map(|note| match note {
         Note::Began { tx, call } => Some((*tx, call.command.participants())),
         _ => None,
     });

@@ -237,7 +237,9 @@ fn on_vote(event: &Event<'_, TwoPhaseCommit>, node: NodeId, message: &Message) -
     })?;
     let balance = event.before.node(node).disk.balance();
     Some(match vote {
-        Vote::Yes if table::has_locks(event.before) => Remark::says(node, "lock", text!("tpc-board-says-yes-locked")),
+        Vote::Yes if super::picture::has_locks(event.before) => {
+            Remark::says(node, "lock", text!("tpc-board-says-yes-locked"))
+        }
         Vote::Yes => Remark::says(node, "vote", text!("tpc-board-says-yes")),
         Vote::InsufficientFunds => Remark::refuses(node, "vote", text!("tpc-board-says-too-little", balance)),
         Vote::Locked { .. } => Remark::refuses(node, "lock", text!("tpc-board-says-locked")),

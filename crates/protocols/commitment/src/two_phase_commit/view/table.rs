@@ -4,6 +4,7 @@ use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, T
 use quorum_common::session::Call;
 use quorum_kernel::{NodeId, NodeRef, Status, Text, TraceEvent, World, text};
 
+use super::picture::{self, has_forgotten, has_locks, yes_votes};
 use crate::two_phase_commit::{
     COORDINATOR, Coordinator, Decision, Message, Note, Outcome, Record, Request, State, Timer, TransactionState,
     Transfer, TwoPhaseCommit, TxId, spec::explain,
@@ -20,12 +21,6 @@ pub fn coordinator(world: &World<TwoPhaseCommit>) -> Option<&Coordinator> {
         Some(State::Coordinator(memory)) => Some(memory),
         _ => None,
     }
-}
-
-/// Whether a yes locks the account.
-pub fn has_locks(world: &World<TwoPhaseCommit>) -> bool {
-    let bugs = world.config().bugs;
-    !(bugs.no_locks || bugs.counts_promises)
 }
 
 /// The number that tells a transaction's letters and records from those of another person's.
@@ -99,9 +94,9 @@ fn column(
 
 /// The phase of the coordinator's oldest open transaction, and how far it is.
 fn progress(world: &World<TwoPhaseCommit>, memory: &Coordinator) -> (Option<usize>, Text) {
-    if let Some(collecting) = memory.collecting.values().next() {
+    if let Some((tx, collecting)) = memory.collecting.iter().next() {
         let needed = collecting.call.command.participants(world.members()).len();
-        (Some(0), text!("tpc-board-counts-votes", count = collecting.yes.len(), needed))
+        (Some(0), text!("tpc-board-counts-votes", count = yes_votes(world, *tx).len(), needed))
     } else if let Some(missing) = memory.committing.values().next() {
         (Some(1), text!("tpc-board-counts-acks", count = 2_usize.saturating_sub(missing.len())))
     } else {
@@ -137,22 +132,20 @@ fn log(
         let era = transaction(record).and_then(|tx| color(world, tx));
         Token { words: record_words(record), era, ..Token::default() }
     };
-    let cell = |(index, (record, was)): (usize, (&Record, Option<&Record>))| {
-        let is_forgotten = matches!(record, Record::Commit { tx, .. } if !server.disk.committing.contains_key(tx));
+    let cell = |(record, is_saved): (&Record, bool)| {
         // No server relies on an abort or an end record, so it doesn't matter whether they're on disk.
-        let is_relied_on = !matches!(record, Record::Aborted(_) | Record::End(_));
-        let state = if index >= kept {
-            CellState::Faded
-        } else if is_relied_on && index + server.unforced_writes >= kept {
-            CellState::Unsaved
-        } else {
-            CellState::Filled
-        };
-        let is_commit = matches!(record, Record::Commit { .. } | Record::Committed(_));
-        let is_final = is_commit && state == CellState::Filled && !is_forgotten;
-        Cell { state, token: Some(token(record)), was: was.map(token), is_final }
+        let is_safe = is_saved || matches!(record, Record::Aborted(_) | Record::End(_));
+        let is_commit = matches!(record, Record::Committed(_))
+            || matches!(record, Record::Commit { tx, .. } if !has_forgotten(world, *tx));
+        let state = if is_safe { CellState::Filled } else { CellState::Unsaved };
+        Cell { state, token: Some(token(record)), was: None, is_final: is_commit && is_safe }
     };
-    lines.into_iter().enumerate().map(cell).collect()
+    let mut cells = picture::log(server).map(cell);
+    let line = |(record, was): (&Record, Option<&Record>)| {
+        let lost = || Cell { state: CellState::Faded, ..Cell::holding(Some(token(record))) };
+        Cell { was: was.map(token), ..cells.next().unwrap_or_else(lost) }
+    };
+    lines.into_iter().map(line).collect()
 }
 
 fn transaction(record: &Record) -> Option<TxId> {

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_board::table::{Cell, CellState, Column, Exhibit, Lease, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
+use quorum_board::table::{Cell, Column, Exhibit, Lease, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_common::{
     linearizable::SingleCopy,
     log::Index,
@@ -12,11 +12,7 @@ use quorum_common::{
     property::notes,
     voters::Voters,
 };
-use quorum_kernel::{
-    Arg, NodeId, Text, TraceEvent,
-    inspect::{Item, ItemState},
-    text,
-};
+use quorum_kernel::{Arg, NodeId, Text, TraceEvent, inspect::Item, text};
 use quorum_raft::{
     complete::{self, Payload},
     raft::generic,
@@ -136,17 +132,14 @@ pub fn value<'a>(world: &'a Cluster, node: NodeId, key: &str) -> Option<&'a str>
 
 /// A server's store once people use it, and its voters if they can change.
 fn shelves(world: &Cluster, past: &Past, node: NodeId) -> Vec<Exhibit> {
-    let shelf = |title, items| {
-        Exhibit::Shelf(Shelf { title: Some(title), form: ShelfForm::Plain, items, lost: Vec::new(), places: 1 })
-    };
+    let shelf = |title, items| Exhibit::Shelf(Shelf { title: Some(title), ..Shelf::new(ShelfForm::Plain, items, 1) });
     let (keys, mut items) = (keys(past), Vec::new());
     for (key, order, value) in keys.iter().filter_map(|(key, order)| Some((key, order, value(world, node, key)?))) {
         let Some((buyer, count)) = *order else {
             items.push(Item { words: text!("picture-value", value), ..stored(key, value) });
             continue;
         };
-        let state = |nth| if nth < count { ItemState::Open } else { ItemState::Wrong };
-        items.extend((0..value.len()).map(|nth| Item { state: state(nth), ..Item::of(buyer, TICKET) }));
+        items.extend((0..value.len()).map(|nth| Item::of(buyer, TICKET).wrong_if(nth >= count)));
     }
     let has_changes = world.config().log.first.voters.all().len() < world.members().servers.into()
         || requests(past).any(|(_, request)| matches!(request, Request::Change(_)));
@@ -178,7 +171,7 @@ fn clock(world: &Cluster, node: NodeId) -> Cell {
         let left = world.ticks_left(node, &Timer::Raft(timer))?;
         Some(Token { words: Some(text!(id, left)), lease: Some(Lease { left, of: of.max(left) }), ..Token::of(&CLOCK) })
     });
-    Cell { state: if token.is_some() { CellState::Filled } else { CellState::Empty }, token, ..Cell::default() }
+    Cell::holding(token)
 }
 
 fn cell(world: &Cluster, past: &Past, node: NodeId, index: Index) -> Cell {
@@ -189,14 +182,8 @@ fn cell(world: &Cluster, past: &Past, node: NodeId, index: Index) -> Cell {
     if index > disk.raft.log.last_index() {
         return Cell { was, ..Cell::default() };
     }
-    let entry = disk.raft.log.get(index).filter(|_| index > disk.snapshot_index());
-    let token = Some(entry.map_or(Token::saying(text!("raft-complete-picture-snapshot")), |entry| token(world, entry)));
-    Cell {
-        state: CellState::Filled,
-        token,
-        was,
-        is_final: picture::entry(world, node, index).state == ItemState::Final,
-    }
+    let cell = Cell::of(Some(&picture::entry(world, node, index)));
+    Cell { token: picture::kept(world, node, index).map(|entry| token(world, entry)).or(cell.token), was, ..cell }
 }
 
 type Entry = generic::Entry<complete::Configured<crate::raft_complete::Store>>;
@@ -214,25 +201,22 @@ fn written(past: &Past) -> impl Iterator<Item = (NodeId, Index, &Entry)> {
     writes.flatten()
 }
 
-fn token(world: &Cluster, Entry { term, call }: &Entry) -> Token {
-    let token = match call.as_ref().map(|call| (call, &call.command)) {
-        None => Token::saying(text!("raft-complete-picture-no-op")),
-        Some((_, Payload::Command(Command::Put { value, .. }))) => {
-            Token::saying(text!("picture-value", value = **value))
+/// An entry of the picture, in the shop's words.
+fn token(world: &Cluster, entry: &Entry) -> Token {
+    let token = Token::from(&picture::item(entry));
+    let Some(call) = &entry.call else { return token };
+    let words = match &call.command {
+        Payload::Command(Command::Put { value, .. }) => text!("picture-value", value = **value),
+        Payload::Command(_) => {
+            return Token { words: Some(text!("raft-complete-board-serial", number = call.serial.number)), ..token };
         }
-        Some((call, Payload::Command(_))) => Token {
-            words: Some(text!("raft-complete-board-serial", number = call.serial.number)),
-            ..Token::of(&call.client)
-        },
-        Some((_, Payload::Configuration(next))) if next.voters.is_joint() => {
-            Token::saying(text!("raft-complete-board-joint"))
-        }
-        Some((_, Payload::Configuration(next))) => {
+        Payload::Configuration(next) if next.voters.is_joint() => text!("raft-complete-board-joint"),
+        Payload::Configuration(next) => {
             let out = || world.members().server_ids().filter(|id| !next.voters.all().contains(*id));
-            Token::saying(text!("raft-complete-board-without", count = out().count(), servers = out().collect::<Arg>()))
+            text!("raft-complete-board-without", count = out().count(), servers = out().collect::<Arg>())
         }
     };
-    Token { era: Some(*term as u32), ..token }
+    Token { era: token.era, ..Token::saying(words) }
 }
 
 fn person(world: &Cluster, past: &Past, client: NodeId) -> Person {

@@ -1,12 +1,14 @@
 //! A lock's picture: when each server has whose key, when each client thinks that it has the lock, and the writes.
 
 use quorum_kernel::{
-    NodeId, NodeRef,
-    inspect::{Cargo, ClockRow, Clocks, Item, ItemState, Picture, PictureInfo, PictureSource},
+    NodeId, NodeRef, World,
+    inspect::{Cargo, ClockRow, Clocks, Item, Picture, PictureInfo, PictureSource},
     text,
 };
 
-use crate::redis::{Deployment, Key, Lock, Message, Note, Pass, Role, State, Timer, Token, Value};
+use crate::redis::{
+    Client, Deployment, Key, Lock, Message, Note, Pass, Redis, Role, State, Store, Timer, Token, Value,
+};
 
 pub const fn picture<K: Deployment>() -> PictureInfo<Lock<K>> {
     PictureInfo { draw, cargo }
@@ -21,6 +23,39 @@ fn cargo(message: &Message) -> Cargo {
         Message::Replicate(_) => Cargo::Hidden,
         _ => Cargo::Plain,
     }
+}
+
+pub fn client<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> Option<&Client> {
+    if let Some(State::Client(client)) = world.node(node).state { Some(client) } else { None }
+}
+
+pub fn redis<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> Option<&Redis> {
+    if let Some(State::Redis(redis)) = world.node(node).state { Some(redis) } else { None }
+}
+
+/// A Redis server's keys. Those of a server that's down are on its disk, if it saves them.
+pub fn store<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> &Store {
+    redis(world, node).map_or(&world.node(node).disk.redis.store, |redis| &redis.store)
+}
+
+/// The last fencing token that a Redis server has given out, or 0.
+pub fn last_token(store: &Store) -> u32 {
+    if let Some(Value::Number(number)) = store.get(Key::Fence).map(|entry| entry.value) { number } else { 0 }
+}
+
+/// The clients that believe that they hold the lock.
+pub fn holders<K: Deployment>(world: &World<Lock<K>>) -> impl Iterator<Item = (NodeId, Pass)> {
+    world.members().client_ids().filter_map(|node| Some((node, client(world, node)?.holding()?.pass)))
+}
+
+/// The write that a note reports, with its client and the counter's new value.
+pub fn write(note: &Note) -> Option<(NodeId, u32)> {
+    if let Note::Accepted { pass, value } = note { Some((pass.token.client, *value)) } else { None }
+}
+
+/// The client whose update is lost because a write of this value follows the earlier ones.
+pub fn victim(earlier: impl Iterator<Item = (NodeId, u32)>, value: u32) -> Option<NodeId> {
+    earlier.last().filter(|(_, old)| value <= *old).map(|(client, _)| client)
 }
 
 fn key(token: Token) -> Item {
@@ -47,9 +82,10 @@ fn past<K: Deployment>(source: &PictureSource<'_, Lock<K>>, id: NodeId) -> (Vec<
             }
             Note::Accepted { pass, value } => {
                 let words = text!("locks-picture-adds", before = value.saturating_sub(1), value);
-                let is_lost = spans.iter().any(|(.., earlier)| earlier.words == words);
+                let earlier =
+                    source.notes_of(id).take_while(|other| !std::ptr::eq(*other, note)).filter_map(self::write);
                 let (.., item) = write(pass, words);
-                spans.push((at, at, Item { state: if is_lost { ItemState::Wrong } else { ItemState::Open }, ..item }));
+                spans.push((at, at, item.wrong_if(victim(earlier, value).is_some())));
             }
             Note::Rejected(pass) => spans.push(write(pass, text!("locks-picture-rejected"))),
             _ => {}
@@ -61,23 +97,15 @@ fn past<K: Deployment>(source: &PictureSource<'_, Lock<K>>, id: NodeId) -> (Vec<
 fn draw<K: Deployment>(source: &PictureSource<'_, Lock<K>>) -> Picture {
     let (world, now) = (source.world, source.now);
     let (before, after) = (world.config().ttl * 3 / 2, world.config().ttl + 20);
-    let holding = |node: &NodeRef<'_, Lock<K>>| match node.state? {
-        State::Client(client) => Some(client.holding()?.pass),
-        _ => None,
-    };
-    let holders = world.nodes().filter_map(|node| holding(&node)).count();
     let row = |node: NodeRef<'_, Lock<K>>| {
         let (mut spans, since) = past(source, node.id);
         let timer = |wanted: Timer| source.timers.iter().find(|(id, timer, ..)| (*id, **timer) == (node.id, wanted));
-        if let Some(pass) = holding(&node) {
+        if let Some((_, pass)) = holders(world).find(|(holder, _)| *holder == node.id) {
             // A paused client doesn't notice that its time is up.
             let limit = timer(Timer::Valid).filter(|_| !world.config().bugs.no_expiry);
             let until = limit.map_or(now + after, |(.., due)| now.max(*due));
-            let state = if holders > 1 { ItemState::Wrong } else { ItemState::Open };
-            spans.push((since.unwrap_or(now), until, Item { state, ..belief(pass) }));
-        } else if let Some(State::Redis(redis)) = node.state
-            && let Some(owner) = redis.store.owner()
-        {
+            spans.push((since.unwrap_or(now), until, belief(pass).wrong_if(holders(world).count() > 1)));
+        } else if let Some(owner) = redis(world, node.id).and_then(|redis| redis.store.owner()) {
             let (set, due) = timer(Timer::Expire(Key::Lock)).map_or((0, now + after), |(.., set, due)| (*set, *due));
             spans.push((since.unwrap_or(set), due, key(owner)));
         }
@@ -85,10 +113,9 @@ fn draw<K: Deployment>(source: &PictureSource<'_, Lock<K>>) -> Picture {
             Some(State::Resource) => Some(text!("locks-picture-counter", value = node.disk.resource.value)),
             Some(State::Redis(redis)) if redis.role == Role::Resting => Some(text!("locks-silent")),
             Some(State::Redis(redis)) if redis.role == Role::Replica => Some(text!("locks-replica")),
-            Some(State::Redis(redis)) => match redis.store.get(Key::Fence).map(|entry| entry.value) {
-                Some(Value::Number(fence)) => Some(text!("locks-picture-last-token", fence)),
-                _ => None,
-            },
+            Some(State::Redis(redis)) if let fence @ 1.. = last_token(&redis.store) => {
+                Some(text!("locks-picture-last-token", fence))
+            }
             _ => None,
         };
         ClockRow { node: node.id, status, clock: None, spans }

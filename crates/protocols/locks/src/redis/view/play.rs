@@ -7,7 +7,10 @@ use quorum_board::{
 };
 use quorum_kernel::{Bounds, NodeId, Text, Timing, TraceEvent, World, text};
 
-use super::table::{self, KEY, LIKE};
+use super::{
+    picture,
+    table::{self, KEY, LIKE},
+};
 use crate::redis::{
     Message, Note, Outcome, Pass, Phase, RedisLock, Reply, Request, Set, Snapshot, Stage, Timer, Token,
 };
@@ -93,7 +96,7 @@ impl Playable for RedisLock {
             }
             Message::Delete { .. } => (text!("locks-board-delete"), 0, None),
             Message::Replicate(snapshot) => {
-                (text!("locks-board-copy"), table::last_token(&snapshot.store), snapshot.store.owner().map(|_| KEY))
+                (text!("locks-board-copy"), picture::last_token(&snapshot.store), snapshot.store.owner().map(|_| KEY))
             }
             Message::Read(pass) => (text!("locks-board-read"), pass.fence, None),
             Message::Value { value: Some(value), .. } => (text!("locks-board-value", value), 0, None),
@@ -157,12 +160,12 @@ fn command(message: &Message) -> String {
 
 /// What Redis says if it answers without setting the key.
 fn answer(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, outcome: Outcome) -> Option<Remark> {
-    let owner = table::redis(before, node)?.store.owner();
+    let owner = picture::redis(before, node)?.store.owner();
     Some(match outcome {
         Outcome::Free => Remark::says(node, "take", text!("locks-board-says-free")),
         Outcome::Taken => Remark::refuses(node, "take", text!("locks-board-says-taken", person = owner?.client)),
         Outcome::ReadOnly => Remark::refuses(node, "take", text!("locks-board-says-replica")),
-        Outcome::Granted { .. } if owner == table::redis(after, node)?.store.owner() => {
+        Outcome::Granted { .. } if owner == picture::redis(after, node)?.store.owner() => {
             let rule = if after.config().bugs.reads_back { "take" } else { "release" };
             Remark::says(node, rule, text!("locks-board-says-still-yours", person = owner?.client))
         }
@@ -172,9 +175,9 @@ fn answer(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, outc
 
 /// Why Redis ignores a delete. A waiting client cleans up after each refusal, which isn't worth a remark.
 fn kept_key(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, by: Token) -> Option<Remark> {
-    let owner = table::redis(before, node)?.store.owner()?;
-    let is_waiting = table::client(before, by.client).is_some_and(|client| client.phase == Phase::Waiting);
-    if owner == by || table::redis(after, node)?.store.owner().is_none() {
+    let owner = picture::redis(before, node)?.store.owner()?;
+    let is_waiting = picture::client(before, by.client).is_some_and(|client| client.phase == Phase::Waiting);
+    if owner == by || picture::redis(after, node)?.store.owner().is_none() {
         return None;
     }
     (!is_waiting).then(|| Remark::refuses(node, "release", text!("locks-board-says-other-id", person = by.client)))
@@ -243,13 +246,13 @@ fn client_comment(Event { after, happened, .. }: &Event<'_, RedisLock>, node: No
 
 /// What a client says when it has just checked its clock.
 fn clock_check(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId) -> Option<Remark> {
-    let stage = |world| Some(table::client(world, node)?.holding()?.stage);
+    let stage = |world| Some(picture::client(world, node)?.holding()?.stage);
     let (Stage::Working(_), Stage::Checked(_)) = (stage(before)?, stage(after)?) else { return None };
     Some(Remark::says(node, "clock", text!("locks-board-says-in-time", seconds = table::own_lease(after, node)?.left)))
 }
 
 fn restart(Event { after, .. }: &Event<'_, RedisLock>, node: NodeId) -> Option<Remark> {
-    let fence = table::last_token(&table::redis(after, node)?.store);
+    let fence = picture::last_token(&picture::redis(after, node)?.store);
     let words = if fence > 0 { text!("locks-board-says-remembers", fence) } else { text!("locks-board-says-forgets") };
     Some(Remark::says(node, "save", words))
 }

@@ -4,9 +4,8 @@
 use quorum_board::table::{Column, Exhibit, Lease, Mood, Person, Table, Token};
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
-use crate::redis::{
-    self, Client, Holding, Key, Note, Phase, Redis, RedisLock, Reply, Role, Stage, State, Store, Timer, Value,
-};
+use super::picture::{self, client, last_token, redis};
+use crate::redis::{self, Holding, Key, Note, Phase, RedisLock, Reply, Role, Stage, Timer};
 
 /// The things that a lesson can give a picture and a name.
 pub const KEY: &str = "key";
@@ -16,19 +15,6 @@ pub const LIKE: &str = "like";
 struct Damage {
     alarm: Text,
     victims: Vec<NodeId>,
-}
-
-pub fn client(world: &World<RedisLock>, node: NodeId) -> Option<&Client> {
-    if let Some(State::Client(client)) = world.node(node).state { Some(client) } else { None }
-}
-
-pub fn redis(world: &World<RedisLock>, node: NodeId) -> Option<&Redis> {
-    if let Some(State::Redis(redis)) = world.node(node).state { Some(redis) } else { None }
-}
-
-/// The last fencing token that a Redis server has given out, or 0.
-pub fn last_token(store: &Store) -> u32 {
-    if let Some(Value::Number(number)) = store.get(Key::Fence).map(|entry| entry.value) { number } else { 0 }
 }
 
 /// A fencing token as the number on a letter or a key. Without fencing, there's none.
@@ -58,13 +44,8 @@ pub fn draw(world: &World<RedisLock>, past: &[TraceEvent<RedisLock>]) -> Table {
             person.mood = Mood::Hurt;
         }
     }
-    Table {
-        people,
-        rows: Vec::new(),
-        columns: config.stores().map(|node| lock_server(world, node)).chain([likes(world, past)]).collect(),
-        ring: None,
-        alarm: damage.map(|damage| damage.alarm),
-    }
+    let columns = config.stores().map(|node| lock_server(world, node)).chain([likes(world, past)]).collect();
+    Table::new(people, columns, damage.map(|damage| damage.alarm))
 }
 
 fn notes(past: &[TraceEvent<RedisLock>]) -> impl Iterator<Item = &Note> {
@@ -73,15 +54,11 @@ fn notes(past: &[TraceEvent<RedisLock>]) -> impl Iterator<Item = &Note> {
 
 /// The accepted writes, each with its client.
 fn writes(past: &[TraceEvent<RedisLock>]) -> impl Iterator<Item = (NodeId, u32)> {
-    notes(past).filter_map(|note| match note {
-        Note::Accepted { pass, value } => Some((pass.token.client, *value)),
-        _ => None,
-    })
+    notes(past).filter_map(picture::write)
 }
 
 fn lost_like(past: &[TraceEvent<RedisLock>]) -> Option<Damage> {
-    let mut pairs = writes(past).zip(writes(past).skip(1));
-    let ((victim, _), _) = pairs.find(|((_, old), (_, new))| new <= old)?;
+    let victim = writes(past).enumerate().find_map(|(at, (_, value))| picture::victim(writes(past).take(at), value))?;
     Some(Damage { alarm: text!("locks-board-alarm-lost", person = victim), victims: vec![victim] })
 }
 
@@ -99,19 +76,15 @@ fn deleted_key(past: &[TraceEvent<RedisLock>]) -> Option<Damage> {
 fn two_holders(world: &World<RedisLock>, past: &[TraceEvent<RedisLock>]) -> Option<Damage> {
     let config = world.config();
     let has_failed_over = notes(past).any(|note| matches!(note, Note::Promoted { .. }));
-    let has_time = |node: &NodeId| {
-        client(world, *node).is_some_and(|client| client.holding().is_some())
-            && world.ticks_left(*node, &Timer::Valid).is_some_and(|left| left > 0)
-    };
-    let victims: Vec<_> = config.members.client_ids().filter(has_time).collect();
+    let has_time = |node: &NodeId| world.ticks_left(*node, &Timer::Valid).is_some_and(|left| left > 0);
+    let victims: Vec<_> = picture::holders(world).map(|(node, _)| node).filter(has_time).collect();
     (victims.len() > 1 && config.fencing && config.persist && !has_failed_over)
         .then(|| Damage { alarm: text!("locks-board-alarm-holders"), victims })
 }
 
 fn lock_server(world: &World<RedisLock>, node: NodeId) -> Column {
     let config = world.config();
-    let running = redis(world, node);
-    let store = running.map_or(&world.node(node).disk.redis.store, |redis| &redis.store);
+    let store = picture::store(world, node);
     // A key on a replica or on disk has no timer yet. It will get its whole time to live.
     let lease = store.get(Key::Lock).and_then(|entry| entry.px).map(|of| {
         let left = world.ticks_left(node, &Timer::Expire(Key::Lock)).unwrap_or(of);
@@ -121,7 +94,7 @@ fn lock_server(world: &World<RedisLock>, node: NodeId) -> Column {
     if config.fencing && !config.bugs.clients_count {
         exhibits.push(Exhibit::Era { caption: text!("locks-board-last-token"), number: last_token(store) });
     }
-    let role = running.map(|redis| redis.role);
+    let role = redis(world, node).map(|redis| redis.role);
     let status = match role {
         Some(Role::Replica) => Some(text!("locks-board-is-replica")),
         Some(Role::Resting) => Some(text!("locks-board-is-resting")),

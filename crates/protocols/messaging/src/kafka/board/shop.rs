@@ -4,14 +4,10 @@ use quorum_board::{
     Event,
     table::{Column, Exhibit, Mood, Person, Remark, Shelf, ShelfForm, Table, Token},
 };
-use quorum_kernel::{
-    NodeId, Status, Text, TraceEvent, World,
-    inspect::{Item, ItemState},
-    text,
-};
+use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
-use super::table::{appended, client, leads, replica};
-use crate::kafka::{CONTROLLER, Kafka, Message, Partition, State, config::Acks, log::Record};
+use super::table::{appended, client, leads, replica, without_epoch};
+use crate::kafka::{CONTROLLER, Kafka, Message, Partition, State, config::Acks, log::Record, picture};
 
 /// Room for an order and its duplicate.
 const PLACES: usize = 2;
@@ -121,25 +117,18 @@ fn broker(world: &World<Kafka>, past: &Past, node: NodeId) -> Column {
     }
 }
 
-/// Records below the high watermark are final, and a customer's second order is wrong.
+/// A customer's second order is wrong.
 fn log(world: &World<Kafka>, past: &Past, node: NodeId) -> Shelf {
     let records = world.node(node).disk.log(0);
-    let committed = replica(world, node, 0).map_or(0, |replica| replica.high_watermark as usize);
-    let plain = |record: &Record| Item::of(record.producer, &record.value);
     let item = |(offset, record): (usize, &Record)| {
-        if records[..offset].iter().any(|earlier| earlier.producer == record.producer) {
-            Item { state: ItemState::Wrong, ..plain(record) }
-        } else {
-            plain(record).final_if(offset < committed)
-        }
+        let is_second = records[..offset].iter().any(|earlier| earlier.producer == record.producer);
+        without_epoch(picture::record(world, node, 0, offset)).wrong_if(is_second)
     };
     let lost = appended(past, Some(node), 0).filter(|record| !has(world, node, &record.value)).last();
     Shelf {
         title: Some(text!("kafka-shop-log")),
-        form: ShelfForm::Log { first: 0 },
-        items: records.iter().enumerate().map(item).collect(),
-        lost: lost.map(plain).into_iter().collect(),
-        places: PLACES,
+        lost: lost.map(picture::item).map(without_epoch).into_iter().collect(),
+        ..Shelf::new(ShelfForm::Log { first: 0 }, records.iter().enumerate().map(item).collect(), PLACES)
     }
 }
 

@@ -3,14 +3,10 @@
 use std::sync::Arc;
 
 use quorum_board::table::{Column, Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
-use quorum_kernel::{
-    NodeId, Text, TraceEvent, World,
-    inspect::{Item, ItemState},
-    text,
-};
+use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
 use super::kitchen::{self, Reading, canceled_by};
-use crate::kafka::{Client, Kafka, Request, State, Write, broker::Replica, log::Record};
+use crate::kafka::{Client, Kafka, Request, State, Write, broker::Replica, log::Record, picture};
 
 /// How many records a log has room for before it grows.
 const PLACES: usize = 3;
@@ -51,13 +47,9 @@ pub fn draw(world: &World<Kafka>, past: &Past) -> Table {
         if node == chef { cook(past, node, &read, damage.as_ref()) } else { diner(world, node, damage.as_ref()) }
     };
     let wrong = damage.as_ref().map(|damage| &read[damage.at]);
-    Table {
-        people: world.members().client_ids().map(person).collect(),
-        rows: Vec::new(),
-        columns: world.config().brokers().map(|node| broker(world, past, node, wrong)).collect(),
-        ring: None,
-        alarm: damage.map(|damage| damage.alarm),
-    }
+    let columns = world.config().brokers().map(|node| broker(world, past, node, wrong)).collect();
+    let people = world.members().client_ids().map(person).collect();
+    Table::new(people, columns, damage.map(|damage| damage.alarm))
 }
 
 fn damage(world: &World<Kafka>, read: &[Reading]) -> Option<Damage> {
@@ -102,8 +94,7 @@ fn cook(past: &Past, node: NodeId, read: &[Reading], damage: Option<&Damage>) ->
         let owner = appended(past, None, *partition).find(|record| record.value == *value).map(|it| it.producer);
         let item = owner.map_or_else(|| Item::new(value), |owner| Item::of(owner, value));
         let detail = Some(text!("kafka-board-from", partition = u32::from(*partition)));
-        let is_wrong = damage.is_some_and(|damage| damage.at == at);
-        Item { detail, state: if is_wrong { ItemState::Wrong } else { ItemState::Open }, ..item }
+        Item { detail, ..item }.wrong_if(damage.is_some_and(|damage| damage.at == at))
     };
     let last = read.last().map(|reading| &*reading.value);
     let status = match (damage, last, last.and_then(canceled_by)) {
@@ -152,25 +143,24 @@ fn broker(world: &World<Kafka>, past: &Past, node: NodeId, wrong: Option<&Readin
     }
 }
 
-/// Records below the high watermark are final.
+/// The board leaves out epochs, so a record has its producer's color.
+pub fn without_epoch(item: Item) -> Item {
+    Item { detail: None, color: item.owner.map_or(0, |owner| owner.number().into()), ..item }
+}
+
 fn log(world: &World<Kafka>, past: &Past, node: NodeId, partition: u8, wrong: Option<&Reading>) -> Shelf {
     let records = world.node(node).disk.log(partition);
-    let committed = replica(world, node, partition).map_or(0, |replica| replica.high_watermark as usize);
-    let plain = |record: &Record| Item::of(record.producer, &record.value);
     let item = |(offset, record): (usize, &Record)| {
-        if wrong.is_some_and(|it| (it.partition, it.offset, &it.value) == (partition, offset, &record.value)) {
-            Item { state: ItemState::Wrong, ..plain(record) }
-        } else {
-            plain(record).final_if(offset < committed)
-        }
+        let is_wrong =
+            wrong.is_some_and(|it| (it.partition, it.offset, &it.value) == (partition, offset, &record.value));
+        without_epoch(picture::record(world, node, partition, offset)).wrong_if(is_wrong)
     };
+    let lost = appended(past, Some(node), partition).filter(|record| !records.contains(record));
     let number = u32::from(partition);
     let is_original = leads(world, node, partition) || replica(world, node, partition).is_none();
     Shelf {
         title: Some(if is_original { text!("kafka-partition", number) } else { text!("kafka-board-copy-of", number) }),
-        form: ShelfForm::Log { first: 0 },
-        items: records.iter().enumerate().map(item).collect(),
-        lost: appended(past, Some(node), partition).filter(|record| !records.contains(record)).map(plain).collect(),
-        places: PLACES,
+        lost: lost.map(picture::item).map(without_epoch).collect(),
+        ..Shelf::new(ShelfForm::Log { first: 0 }, records.iter().enumerate().map(item).collect(), PLACES)
     }
 }

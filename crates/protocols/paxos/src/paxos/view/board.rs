@@ -6,7 +6,8 @@ use quorum_kernel::{
     text,
 };
 
-use crate::paxos::{Paxos, Proposal};
+use super::picture::vote;
+use crate::paxos::Paxos;
 
 pub fn acceptors(world: &World<Paxos>) -> Board {
     let rows = acceptors_of(world).map(|node| row(world, &node));
@@ -19,15 +20,13 @@ fn acceptors_of(world: &World<Paxos>) -> impl Iterator<Item = NodeRef<'_, Paxos>
 
 fn row(world: &World<Paxos>, node: &NodeRef<'_, Paxos>) -> BoardRow {
     let promised = node.disk.promised.map(|ballot| text!("paxos-board-ballot", ballot));
-    let accepted = node.disk.accepted.as_ref().map(|proposal| {
-        let Proposal { ballot, value } = proposal;
+    let accepted = vote(node.disk).map(|own @ (value, ballot)| {
+        let Some(ballot) = ballot else { return Cell::toned([text!("paxos-board-value", value)], Tone::Lead) };
         // A proposal that a majority has accepted is highlighted.
-        let same = acceptors_of(world).filter(|other| other.disk.accepted.as_ref() == Some(proposal)).count();
+        let same = acceptors_of(world).filter(|other| vote(other.disk) == Some(own)).count();
         let tone = if same >= world.config().votes_to_choose() { Tone::Grant } else { Tone::Lead };
         Cell::toned([text!("paxos-board-proposal", value, ballot)], tone)
     });
-    let accepted =
-        accepted.or(node.disk.vote.as_ref().map(|value| Cell::toned([text!("paxos-board-value", value)], Tone::Lead)));
     let chosen = node.state.and_then(|state| state.server()?.chosen.as_ref());
     let knows = chosen.map(|value| Cell::toned([text!("paxos-board-value", value)], Tone::Grant));
     let or_empty = |cell: Option<Cell>| cell.unwrap_or_else(|| Cell::plain([]));

@@ -4,9 +4,11 @@ use quorum_board::{
     Playable,
     table::{Cell, CellState, Column, Mood, Person, Row, Table, Token},
 };
+use quorum_common::property::notes;
 use quorum_kernel::{NodeId, TraceEvent, World, text};
 
-use crate::paxos::{Ballot, Config, Message, Note, Paxos, Phase, Proposal, Server, State, Value, Write};
+use super::picture::{self, Attempt};
+use crate::paxos::{Ballot, Config, Message, Note, Paxos, Phase, Proposal, Server, State, Value};
 
 /// The table has at least this many rows, so that it doesn't change its shape with the first moves.
 const ROWS_MIN: usize = 2;
@@ -96,28 +98,21 @@ fn topics(config: &Config, past: &[TraceEvent<Paxos>]) -> Vec<Topic> {
         .collect()
 }
 
-/// All votes that were ever saved. An acceptor only remembers its last one.
+fn topic(config: &Config, (value, ballot): picture::Vote<'_>) -> Topic {
+    ballot.map_or_else(|| Topic::Value(Some(value.clone())), |ballot| Topic::Round(number(config, ballot)))
+}
+
 fn votes(config: &Config, past: &[TraceEvent<Paxos>]) -> Vec<Vote> {
-    let vote = |event: &TraceEvent<Paxos>| match event {
-        TraceEvent::Wrote { node, write: Write::Voted(value), .. } => {
-            Some(Vote { acceptor: *node, topic: Topic::Value(Some(value.clone())), value: value.clone() })
-        }
-        TraceEvent::Noted { node, note: Note::Accepted { proposal: Proposal { ballot, value } } } => {
-            Some(Vote { acceptor: *node, topic: Topic::Round(number(config, *ballot)), value: value.clone() })
-        }
-        _ => None,
-    };
-    past.iter().filter_map(vote).collect()
+    let votes = notes(past).filter_map(|(acceptor, note)| Some((acceptor, picture::noted_vote(note)?)));
+    votes.map(|(acceptor, vote)| Vote { acceptor, topic: topic(config, vote), value: vote.0.clone() }).collect()
 }
 
 fn cell(world: &World<Paxos>, node: NodeId, topic: &Topic, votes: &[Vote]) -> Cell {
     let (config, disk) = (world.config(), world.node(node).disk);
-    let (is_current, is_shut) = match topic {
-        Topic::Round(round) => (
-            disk.accepted.as_ref().is_some_and(|vote| number(config, vote.ballot) == *round),
-            disk.promised.is_some_and(|promised| number(config, promised) > *round),
-        ),
-        Topic::Value(value) => (disk.vote == *value, config.bugs.keeps_first_value && disk.vote.is_some()),
+    let is_current = picture::vote(disk).is_some_and(|vote| self::topic(config, vote) == *topic);
+    let is_shut = match topic {
+        Topic::Round(round) => disk.promised.is_some_and(|promised| number(config, promised) > *round),
+        Topic::Value(_) => config.bugs.keeps_first_value && disk.vote.is_some(),
     };
     // If proposers share their ballots, a server can vote for two values in one of them.
     let own =
@@ -139,37 +134,17 @@ fn person(world: &World<Paxos>, past: &[TraceEvent<Paxos>], client: NodeId) -> P
     let idle = Server::default();
     let server = server(world, proposer).unwrap_or(&idle);
     let needed = server.phase.needed(config);
-    let status = match (&server.phase, &server.chosen) {
-        (_, Some(value)) => text!("paxos-board-is-told", value),
-        (Phase::Idle, None) => text!("paxos-board-is-idle"),
-        (Phase::BackingOff, _) => text!("paxos-board-is-refused"),
-        (Phase::Asking { reports }, _) => text!("paxos-board-is-asking", count = reports.len(), needed),
-        (Phase::Preparing(own), _) => text!("paxos-board-is-asking", count = own.promises.len(), needed),
-        (Phase::Offering { value, votes }, _) => {
-            text!(
-                "paxos-board-is-proposing",
-                value,
-                count = votes.values().filter(|vote| *vote == value).count(),
-                needed
-            )
+    let (status, mood) = match (&server.chosen, picture::attempt(server)) {
+        (Some(value), _) => (text!("paxos-board-is-told", value), Mood::Happy),
+        (None, Some(Attempt { value: Some(value), voters })) => {
+            (text!("paxos-board-is-proposing", value, count = voters.len(), needed), Mood::Waiting)
         }
-        (Phase::Accepting(own), _) => {
-            text!("paxos-board-is-proposing", value = own.proposal.value, count = own.accepted.len(), needed)
-        }
+        (None, Some(asking)) => (text!("paxos-board-is-asking", count = asking.voters.len(), needed), Mood::Waiting),
+        (None, None) if matches!(server.phase, Phase::Idle) => (text!("paxos-board-is-idle"), Mood::Calm),
+        (None, None) => (text!("paxos-board-is-refused"), Mood::Waiting),
     };
-    let mood = match (&server.phase, &server.chosen) {
-        (_, Some(_)) => Mood::Happy,
-        (Phase::Idle, None) => Mood::Calm,
-        _ => Mood::Waiting,
-    };
-    Person {
-        node: client,
-        status,
-        mood,
-        heard: heard(config, past, proposer),
-        prize: server.chosen.as_ref().map(Token::of),
-        exhibits: Vec::new(),
-    }
+    let prize = server.chosen.as_ref().map(Token::of);
+    Person { heard: heard(config, past, proposer), prize, ..Person::new(client, status, mood) }
 }
 
 /// The answers that a proposer has counted in its last attempt.

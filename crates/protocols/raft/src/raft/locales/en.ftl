@@ -315,7 +315,6 @@ raft-board-seat = seat
 raft-board-term-badge = term
 raft-board-sold = sold
 raft-board-final = final
-raft-board-no-op = no-op
 raft-board-commit-index = commitIndex { $index }
 raft-board-match-index = matchIndex { $index }
 raft-board-next-index = nextIndex { $index }

@@ -302,7 +302,6 @@ raft-board-seat = 座位
 raft-board-term-badge = 任期
 raft-board-sold = 已售
 raft-board-final = 已定
-raft-board-no-op = 空操作
 raft-board-commit-index = commitIndex { $index }
 raft-board-match-index = matchIndex { $index }
 raft-board-next-index = nextIndex { $index }

@@ -7,20 +7,19 @@ use quorum_kernel::{
     text,
 };
 
+use super::picture;
 use crate::raft::{Index, Raft, Role};
 
 /// The maximum number of entries in one cell. Only the newest are shown.
 const ENTRIES_SHOWN: Index = 6;
 
 pub fn logs(world: &World<Raft>) -> Board {
-    let rows = world.servers().map(|node| row(&node));
+    let rows = world.servers().map(|node| row(&node, picture::committed(world, node.id)));
     Board::new(Raft::TEXTS, "logs", &["term", "vote", "committed", "open"], rows)
 }
 
-fn row(node: &NodeRef<'_, Raft>) -> BoardRow {
+fn row(node: &NodeRef<'_, Raft>, committed: Index) -> BoardRow {
     let (server, log) = (node.state.and_then(|state| state.server()), &node.disk.log);
-    // The commit index is only in memory, so a server that's down doesn't have one.
-    let committed = server.map_or(0, |server| server.commit_index);
     let entries = |from: Index, to: Index| {
         let first = from.max((to + 1).saturating_sub(ENTRIES_SHOWN));
         let more = (first > from).then(|| text!("raft-board-more", n = first - from));

@@ -19,13 +19,19 @@ fn item(Entry { term, call }: &Entry) -> Item {
     Item { detail: Some(text!("raft-term", term)), color: *term as u32, ..item }
 }
 
-/// What a server has at an index of its log. The game's table draws the same.
+/// An entry of a log. The drafts before the first election have no terms to show.
+pub fn logged(world: &World<Raft>, entry: &Entry) -> Item {
+    if world.config().shows_terms() { item(entry) } else { Item { detail: None, ..item(entry) } }
+}
+
+/// The commit index is only in memory, so a server that's down doesn't have one.
+pub fn committed(world: &World<Raft>, id: NodeId) -> Index {
+    world.node(id).state.and_then(State::server).map_or(0, |server| server.commit_index)
+}
+
+/// What a server has at an index of its log.
 pub fn entry(world: &World<Raft>, id: NodeId, index: Index) -> Option<Item> {
-    let node = world.node(id);
-    // The commit index is only in memory, so a server that's down doesn't have one.
-    let committed = node.state.and_then(State::server).map_or(0, |server| server.commit_index);
-    let item = item(node.disk.log.get(index)?).final_if(index <= committed);
-    Some(if world.config().shows_terms() { item } else { Item { detail: None, ..item } })
+    Some(logged(world, world.node(id).disk.log.get(index)?).final_if(index <= committed(world, id)))
 }
 
 fn draw(&PictureSource { world, .. }: &PictureSource<'_, Raft>) -> Picture {

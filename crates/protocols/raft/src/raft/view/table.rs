@@ -1,7 +1,7 @@
 //! Raft's logs side by side, as in figure 8 of the paper. An index is a seat, and an answer is a ticket for it.
 
-use quorum_board::table::{Cell, CellState, Column, Mood, Person, Row, Table, Token};
-use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::ItemState, text};
+use quorum_board::table::{Cell, Column, Mood, Person, Row, Table, Token};
+use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::picture;
 use crate::raft::{Disk, Entry, Index, Note, Raft, Server, State};
@@ -70,20 +70,12 @@ fn two_leaders(past: &[TraceEvent<Raft>]) -> Option<Text> {
 
 fn column(world: &World<Raft>, past: &[TraceEvent<Raft>], node: NodeId, seats: impl Iterator<Item = Index>) -> Column {
     let (config, disk, server) = (world.config(), world.node(node).disk, server(world, node));
-    let token = |entry: &Entry| Token {
-        lease: None,
-        era: config.shows_terms().then_some(entry.term as u32),
-        ..owner(entry).map_or(Token::saying(text!("raft-board-no-op")), |client| Token::of(&client))
-    };
     let earlier = earlier_disks(past, node);
     let cell = |seat: Index| {
-        let entry = disk.log.get(seat);
-        Cell {
-            state: if entry.is_some() { CellState::Filled } else { CellState::Empty },
-            token: entry.map(token),
-            was: earlier.iter().rev().filter_map(|disk| disk.log.get(seat)).find(|old| Some(*old) != entry).map(token),
-            is_final: picture::entry(world, node, seat).is_some_and(|item| item.state == ItemState::Final),
-        }
+        let was =
+            earlier.iter().rev().filter_map(|disk| disk.log.get(seat)).find(|old| Some(*old) != disk.log.get(seat));
+        let was = was.map(|entry| Token::from(&picture::logged(world, entry)));
+        Cell { was, ..Cell::of(picture::entry(world, node, seat).as_ref()) }
     };
     let is_leader = server.is_some_and(Server::leads);
     let status = picture::standing(world, node, false).or(is_leader.then(|| text!("raft-board-is-leader")));

@@ -1,28 +1,32 @@
 //! The writes in the replicas' logs, side by side.
 
 use quorum_common::{log::Index, picture::logs};
-use quorum_kernel::inspect::{Cargo, Item, Picture, PictureInfo, PictureSource};
+use quorum_kernel::{
+    NodeId, World,
+    inspect::{Cargo, Item, Picture, PictureInfo, PictureSource},
+};
 
-use crate::primary_backup::{Disk, Message, PrimaryBackup, State, disk::replicas, message::Entry};
+use crate::primary_backup::{Message, PrimaryBackup, State, disk::replicas, message::Entry};
 
 pub const PICTURE: PictureInfo<PrimaryBackup> = PictureInfo { draw, cargo };
 
-fn item(entry: &Entry) -> Item {
+pub fn item(entry: &Entry) -> Item {
     Item::of(entry.client, &entry.command)
 }
 
-/// The writes in a log, each with its position. A synchronous primary also logs reads, but those store nothing.
-fn writes(disk: &Disk) -> impl Iterator<Item = (Index, &Entry)> {
-    (1..).zip(disk.log.after(0)).filter(|(_, entry)| !entry.command.is_read())
+/// The writes in a server's log, each with whether it's stable. A synchronous primary also logs reads, but those store nothing.
+pub fn writes(world: &World<PrimaryBackup>, id: NodeId) -> impl Iterator<Item = (&Entry, bool)> {
+    let node = world.node(id);
+    let stable = if let Some(State::Server(server)) = node.state { server.stable } else { 0 };
+    let writes = (1..).zip(node.disk.log.after(0)).filter(|(_, entry)| !entry.command.is_read());
+    writes.map(move |(position, entry): (Index, _)| (entry, position <= stable))
 }
 
 fn draw(&PictureSource { world, .. }: &PictureSource<'_, PrimaryBackup>) -> Picture {
-    let ends: Vec<_> = replicas(world).map(|(id, disk)| (id, writes(disk).count() as Index)).collect();
+    let ends: Vec<_> = replicas(world).map(|(id, _)| (id, writes(world, id).count() as Index)).collect();
     logs(&ends, &|id, number| {
-        let node = world.node(id);
-        let stable = if let Some(State::Server(server)) = node.state { server.stable } else { 0 };
-        let (position, entry) = writes(node.disk).nth(number as usize - 1).expect("this write was counted");
-        item(entry).final_if(position <= stable)
+        let (entry, is_stable) = writes(world, id).nth(number as usize - 1).expect("this write was counted");
+        item(entry).final_if(is_stable)
     })
 }
 

@@ -9,7 +9,7 @@ use quorum_kernel::{
     text,
 };
 
-use super::chain;
+use super::{chain, picture};
 use crate::primary_backup::{
     Answered, Entry, Message, PrimaryBackup, State,
     client::Client,
@@ -81,13 +81,8 @@ pub fn draw(world: &World<PrimaryBackup>, past: &[TraceEvent<PrimaryBackup>]) ->
         replica(world, node, lost.map(|(_, write)| write).or(unseen.filter(|_| is_stale)), is_stale)
     };
     let service = world.config().service().map(|node| service(world, node));
-    Table {
-        people,
-        rows: Vec::new(),
-        columns: world.config().replicas().map(column).chain(service).collect(),
-        ring: None,
-        alarm: damage.map(|damage| damage.alarm),
-    }
+    let columns = world.config().replicas().map(column).chain(service).collect();
+    Table::new(people, columns, damage.map(|damage| damage.alarm))
 }
 
 fn confirmed_writes(past: &[TraceEvent<PrimaryBackup>]) -> Vec<&Entry> {
@@ -161,7 +156,7 @@ fn split_brain(world: &World<PrimaryBackup>) -> Option<Damage> {
 }
 
 fn item(write: &Entry) -> Item {
-    Item { words: value(&write.command), ..Item::of(write.client, &write.command) }
+    Item { words: value(&write.command), ..picture::item(write) }
 }
 
 /// A server with the writes in its log. If it `is_stale`, it has shown its last one to a reader.
@@ -169,12 +164,9 @@ fn replica(world: &World<PrimaryBackup>, node: NodeId, lost: Option<&Entry>, is_
     let disk = world.node(node).disk;
     let config = world.config();
     // In a chain, a server checks a write off once it knows that the tail has it.
-    let stable = match world.node(node).state {
-        Some(State::Server(server)) if config.is_chain() => server.stable,
-        _ => 0,
-    };
-    let writes = (1..).zip(disk.log.iter()).filter(|(_, entry)| !entry.command.is_read());
-    let mut items: Vec<_> = writes.map(|(position, write)| item(write).final_if(position <= stable)).collect();
+    let writes = picture::writes(world, node);
+    let mut items: Vec<_> =
+        writes.map(|(write, is_stable)| item(write).final_if(is_stable && config.is_chain())).collect();
     if is_stale && let Some(last) = items.last_mut() {
         last.state = ItemState::Wrong;
     }
@@ -192,7 +184,7 @@ fn replica(world: &World<PrimaryBackup>, node: NodeId, lost: Option<&Entry>, is_
     Column {
         is_leader: is_leader && !is_down(world, node),
         status: Some(status),
-        exhibits: vec![Exhibit::Shelf(Shelf { title: None, form: ShelfForm::Disk, items, lost, places: PLACES })],
+        exhibits: vec![Exhibit::Shelf(Shelf { lost, ..Shelf::new(ShelfForm::Disk, items, PLACES) })],
         ..Column::of(node)
     }
 }

@@ -4,13 +4,9 @@ use quorum_board::{
     Event,
     table::{Column, Exhibit, Mood, Person, Remark, Shelf, ShelfForm, Table},
 };
-use quorum_kernel::{
-    NodeId, Text, TraceEvent, World,
-    inspect::{Item, ItemState},
-    text,
-};
+use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
-use super::value;
+use super::{picture, value};
 use crate::quorum_store::{
     Config, Message, QuorumStore, Reply, Write,
     version::{Key, Version, Versions},
@@ -54,7 +50,7 @@ pub fn draw(world: &World<QuorumStore>, past: &[TraceEvent<QuorumStore>], mut pe
         }
     }
     let column = |node| Column { exhibits: vec![shelf(world, past, node, erased)], ..Column::of(node) };
-    Table { people, rows: Vec::new(), columns: world.members().server_ids().map(column).collect(), ring: None, alarm }
+    Table::new(people, world.members().server_ids().map(column).collect(), alarm)
 }
 
 fn saved_writes(past: &[TraceEvent<QuorumStore>]) -> Vec<Saved<'_>> {
@@ -113,10 +109,9 @@ fn shelf(
         let is_lacking = |missed: &Version| !disk.data.values().any(|versions| versions.covers(missed));
         answerer == Some(node) && missed_write(past, client).is_some_and(is_lacking)
     });
-    let state = if has_misled { ItemState::Wrong } else { ItemState::Open };
-    let items = disk.data.values().flat_map(Versions::iter).map(|version| Item { state, ..item(past, version) });
+    let items = picture::versions(disk).map(|(_, version)| item(past, version).wrong_if(has_misled));
     let lost = erased.map(|write| item(past, write.version)).into_iter().collect();
-    Exhibit::Shelf(Shelf { title: None, form: ShelfForm::Plain, items: items.collect(), lost, places: 2 })
+    Exhibit::Shelf(Shelf { lost, ..Shelf::new(ShelfForm::Plain, items.collect(), 2) })
 }
 
 /// What a server says when two values meet, or when it helps another server to catch up.

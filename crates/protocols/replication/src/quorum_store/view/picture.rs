@@ -10,9 +10,23 @@ use quorum_kernel::{
     text,
 };
 
-use crate::quorum_store::{Disk, Message, QuorumStore, version::Version};
+use crate::quorum_store::{
+    Disk, Message, QuorumStore,
+    version::{Key, Version},
+};
 
 pub const PICTURE: PictureInfo<QuorumStore> = PictureInfo { draw, cargo };
+
+/// The versions on a replica's disk, each with its key.
+pub fn versions(disk: &Disk) -> impl Iterator<Item = (&Key, &Arc<Version>)> {
+    disk.data.iter().flat_map(|(key, versions)| versions.iter().map(move |version| (key, version)))
+}
+
+/// A version by itself, for a store with one key.
+pub fn numbered(version: &Version) -> Item {
+    let detail = Some(text!("quorum-store-picture-version", number = version.number()));
+    Item { detail, color: version.number(), ..Item::new(&version.value) }
+}
 
 fn draw(&PictureSource { world, notes, .. }: &PictureSource<'_, QuorumStore>) -> Picture {
     let item = |key: &str, own: &Arc<Version>| {
@@ -22,7 +36,7 @@ fn draw(&PictureSource { world, notes, .. }: &PictureSource<'_, QuorumStore>) ->
     let show_quorums = world.config().show_quorums;
     let quorums = if show_quorums { latest_quorums(notes) } else { [None, None] };
     let shelf = |node: NodeRef<'_, QuorumStore>| {
-        let own = node.disk.data.iter().flat_map(|(key, versions)| versions.iter().map(|version| item(key, version)));
+        let own = versions(node.disk).map(|(key, version)| item(key, version));
         let hints = node.disk.hints.iter().flat_map(|(replica, data)| {
             let hint = move |item| Item { detail: Some(text!("quorum-store-picture-hint", replica)), ..item };
             data.iter().flat_map(|(key, versions)| versions.iter().map(|it| stored(key, &it.value))).map(hint)
@@ -30,19 +44,13 @@ fn draw(&PictureSource { world, notes, .. }: &PictureSource<'_, QuorumStore>) ->
         let marks = quorums.iter().flatten().filter(|quorum| quorum.servers.contains(&node.id)).map(Quorum::mark);
         let mut shelf = Shelf::new(node.id, own.chain(hints).chain(marks));
         // A narrow card only has room for both marks if its value takes one line.
-        if show_quorums && let Some(version) = only_version(node.disk) {
-            shelf.items[0].words = text!("picture-value", value = *version.value).shortened();
-            shelf.status = Some(text!("quorum-store-picture-version", number = version.number()));
+        if show_quorums && let [(_, version)] = Vec::from_iter(versions(node.disk))[..] {
+            let Item { words, detail, .. } = numbered(version);
+            (shelf.items[0].words, shelf.status) = (words.shortened(), detail);
         }
         shelf
     };
     Picture::Shelves(world.servers().map(shelf).collect())
-}
-
-/// A disk's version, if it has exactly one, and only one key.
-fn only_version(disk: &Disk) -> Option<&Arc<Version>> {
-    let mut versions = disk.data.values().flat_map(|versions| versions.iter());
-    versions.next().filter(|_| versions.next().is_none())
 }
 
 /// The servers whose answers a coordinator had counted when it replied to a client.

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
-use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
+use quorum_board::table::{Cell, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
+use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
-use super::{conflicts, value, waiting};
+use super::{conflicts, picture, value, waiting};
 use crate::quorum_store::{
     Client, Message, QuorumStore, Reply, Server, State, Write,
     client::coordinator,
@@ -128,12 +128,7 @@ fn column(world: &World<QuorumStore>, node: NodeId, write: Option<&Reach>, read:
     let [written, answered] = [write, read].map(|reach| reach?.servers.get(&node));
     // A server that has answered before the write arrived doesn't connect the two.
     let is_overlap = written.zip(answered).is_some_and(|(written, answered)| answered.covers_all(written));
-    let cell = |versions: Option<&Versions>| Cell {
-        state: if versions.is_some() { CellState::Filled } else { CellState::Empty },
-        token: versions.map(token),
-        was: None,
-        is_final: is_overlap,
-    };
+    let cell = |versions: Option<&Versions>| Cell { is_final: is_overlap, ..Cell::holding(versions.map(token)) };
     let status = server(world, node).and_then(|server| waiting(server).next()).map(|operation| {
         let id = if operation.version.is_some() { "quorum-store-board-copies" } else { "quorum-store-board-answers" };
         text!(id, count = operation.answers.len(), quorum = operation.quorum(world.config()))
@@ -148,13 +143,8 @@ fn column(world: &World<QuorumStore>, node: NodeId, write: Option<&Reach>, read:
 
 /// The values on a replica's disk, each in its version's color.
 fn copies(world: &World<QuorumStore>, node: NodeId) -> Exhibit {
-    let versions = world.node(node).disk.data.values().flat_map(Versions::iter);
-    let items = versions.map(|version| Item {
-        detail: Some(text!("quorum-store-picture-version", number = version.number())),
-        color: version.number(),
-        ..Item::new(&version.value)
-    });
-    Exhibit::Shelf(Shelf { title: None, form: ShelfForm::Plain, items: items.collect(), lost: Vec::new(), places: 1 })
+    let items = picture::versions(world.node(node).disk).map(|(_, version)| picture::numbered(version));
+    Exhibit::Shelf(Shelf::new(ShelfForm::Plain, items.collect(), 1))
 }
 
 fn person(world: &World<QuorumStore>, node: NodeId) -> Person {

@@ -2,7 +2,7 @@
 
 use quorum_common::picture::logs;
 use quorum_kernel::{
-    NodeId, Text,
+    Text,
     inspect::{Cargo, Item, Picture, PictureInfo, PictureSource},
     text,
 };
@@ -16,32 +16,38 @@ fn item(Txn { zxid, call }: &Txn) -> Item {
     Item { detail, color: zxid.epoch as u32, ..Item::of(call.client, &call.command) }
 }
 
-fn draw(&PictureSource { world, notes, .. }: &PictureSource<'_, Zab>) -> Picture {
-    let notes_of = |id: NodeId| notes.iter().rev().filter(move |(_, node, _)| *node == id).map(|(_, _, note)| *note);
-    let ends: Vec<_> = world.servers().map(|node| (node.id, node.disk.history.length())).collect();
+/// A change in a server's history. It's final once the server has delivered it, which a crash doesn't take back.
+pub fn held<'a>(txn: &Txn, mut notes: impl Iterator<Item = &'a Note>) -> Item {
+    let is_delivered = notes.any(|note| matches!(note, Note::Delivered { txn: own, .. } if own == txn));
+    labeled(txn, is_delivered)
+}
+
+fn labeled(txn: &Txn, is_delivered: bool) -> Item {
+    let zxid = txn.zxid.to_string();
+    let detail = match (txn.zxid.epoch, is_delivered) {
+        (0, true) => text!("zab-picture-delivered-without-id"),
+        (0, false) => text!("zab-picture-saved-without-id"),
+        // Next to the check mark, a card only has room for the ID.
+        (_, true) => text!("zab-picture-delivered", zxid),
+        (_, false) => text!("zab-picture-saved", zxid),
+    };
+    Item { detail: Some(detail), ..item(txn) }.final_if(is_delivered)
+}
+
+fn draw(source: &PictureSource<'_, Zab>) -> Picture {
+    let ends: Vec<_> = source.world.servers().map(|node| (node.id, node.disk.history.length())).collect();
     let mut picture = logs(&ends, &|id, index| {
-        let node = world.node(id);
-        let Some(own) = node.disk.history.get(index) else {
-            return Item { words: text!("zab-picture-snapshot"), ..Item::new(Item::SNAPSHOT) }.final_if(true);
-        };
-        let is_delivered = match node.state.and_then(State::server) {
-            Some(server) => index <= server.delivered,
-            // A crash doesn't take back what its readers have seen.
-            None => notes_of(id).any(|note| matches!(note, Note::Delivered { txn, .. } if txn == own)),
-        };
-        let zxid = own.zxid.to_string();
-        let detail = match (own.zxid.epoch, is_delivered) {
-            (0, true) => text!("zab-picture-delivered-without-id"),
-            (0, false) => text!("zab-picture-saved-without-id"),
-            // Next to the check mark, a card only has room for the ID.
-            (_, true) => text!("zab-picture-delivered", zxid),
-            (_, false) => text!("zab-picture-saved", zxid),
-        };
-        Item { detail: Some(detail), ..item(own) }.final_if(is_delivered)
+        let node = source.world.node(id);
+        match (node.disk.history.get(index), node.state.and_then(State::server)) {
+            (None, _) => Item { words: text!("zab-picture-snapshot"), ..Item::new(Item::SNAPSHOT) }.final_if(true),
+            // In a long run, the notes don't reach back that far.
+            (Some(txn), Some(server)) if index <= server.delivered => labeled(txn, true),
+            (Some(txn), _) => held(txn, source.notes_of(id)),
+        }
     });
     if let Picture::Logs { logs, .. } = &mut picture {
         for log in logs {
-            log.status = why_it_looks(notes_of(log.node));
+            log.status = why_it_looks(source.notes_of(log.node).rev());
         }
     }
     picture

@@ -5,9 +5,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
-use quorum_common::{machine::Command, property::notes};
+use quorum_common::{
+    machine::Command,
+    property::{notes, notes_of},
+};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
+use super::picture;
 use crate::zab::{Epoch, History, LeaderPhase, Note, Role, Server, State, Txn, Write, Zab, Zxid, spec::explain};
 
 /// The table has at least this many rows, so that it doesn't change its shape with the first moves.
@@ -128,19 +132,11 @@ fn column(world: &World<Zab>, past: &[TraceEvent<Zab>], record: &Record<'_>, nod
     let unsaved = &writes[writes.len().saturating_sub(own.unforced_writes)..];
     let is_among = |writes: &[&[Txn]], txn: &Txn| writes.iter().any(|txns| txns.contains(txn));
     let has = |txn: &Txn| record.is_in(&own.disk.history, txn);
-    let has_delivered = |txn: &Txn| record.delivered.contains(&(node, txn));
     let cell = |txns: &Vec<&Txn>| {
-        let txn = txns.iter().copied().find(|txn| has(txn));
-        Cell {
-            state: match txn {
-                Some(txn) if is_among(unsaved, txn) => CellState::Unsaved,
-                Some(_) => CellState::Filled,
-                None => CellState::Empty,
-            },
-            token: txn.map(token),
-            was: txns.iter().copied().find(|old| !has(old) && is_among(&writes, old)).map(token),
-            is_final: txn.is_some_and(has_delivered),
-        }
+        let was = txns.iter().copied().find(|old| !has(old) && is_among(&writes, old)).map(token);
+        let Some(txn) = txns.iter().copied().find(|txn| has(txn)) else { return Cell { was, ..Cell::default() } };
+        let cell = Cell { token: Some(token(txn)), was, ..Cell::of(Some(&picture::held(txn, notes_of(past, node)))) };
+        if is_among(unsaved, txn) { Cell { state: CellState::Unsaved, ..cell } } else { cell }
     };
 
     let mut exhibits = vec![phases(role)];
