@@ -96,7 +96,7 @@ fn logs_show_the_entry_that_was_lost_and_the_ones_that_conflict() {
     assert_shows("kafka-campaign", "epochs", &["n3: b (epoch 2)?", "n4: a (epoch 1)?"]);
     assert_shows("zab-recovery", "erase-it", &["n3: lost put site up"]);
     assert_shows("appended-twice", "twice", &["n2: a, a (duplicate)?", "n3: a", "n4: "]);
-    assert_shows("raft-membership", "fourth-server", &["n1: no-op (term 1)!, 4 voters (n1, n2, n3 and n4)"]);
+    assert_shows("raft-membership", "fourth-server", &["n1: no-op (term 1)!, 4 voters (n1 n2 n3 n4)"]);
     assert_shows("multi-paxos-gaps", "make-a-gap", &["n2: open, append orders +pie (accepted)"]);
     assert_shows("chain-replication", "break-the-middle", &["n2: ", "n3: put seat Ada!"]);
 }

@@ -2,7 +2,7 @@
 
 use quorum_common::{log::Index, picture::logs};
 use quorum_kernel::{
-    Arg, NodeId, World,
+    NodeId, World,
     inspect::{Cargo, Item, Picture, PictureInfo, PictureSource},
     text,
 };
@@ -21,7 +21,9 @@ pub fn item(Entry { term, call }: &Entry<Configured<Store>>) -> Item {
         Some((_, payload @ Payload::Configuration(next))) => {
             let voters = next.voters.all();
             let words = text!("raft-complete-picture-voters", count = voters.len());
-            let detail = text!("raft-complete-data", data = voters.iter().collect::<Arg>());
+            // Spaces let a narrow card break the line between two names, in Chinese too.
+            let names = Vec::from_iter(voters.iter().map(|voter| voter.to_string()));
+            let detail = text!("raft-complete-data", data = names.join(" "));
             Item { words, detail: Some(detail), ..Item::new(payload) }
         }
         None => Item { words: text!("raft-complete-picture-no-op"), ..Item::new("no-op") },
