@@ -15,6 +15,8 @@ use quorum_scene::{
 };
 use quorum_scene_engine::Engine;
 
+use crate::Ask;
+
 /// The lesson that's loaded for recordings that were made in it.
 const ELECTION: &str = include_str!("../../lessons/editions/1/raft-election.json");
 /// The maximum length of an error message, in characters. A message should point to the error, not repeat the file.
@@ -45,14 +47,10 @@ pub fn recording(data: &[u8]) {
     let lesson = made_in.map(|id| LessonSource::new(id, ELECTION));
     let mut lab = crate::engine();
     let Some(scene) = ask(&mut lab, Command::OpenRecording { json: text.to_owned(), lesson }) else { return };
-    let saved = save(&mut lab);
+    let saved = lab.save();
     let again = ask(&mut crate::engine(), Command::OpenRecording { json: saved, lesson: None });
     let again = again.expect("the engine can open its own recording");
-    assert_eq!(
-        (again.departure, again.digest),
-        (None, scene.digest.clone()),
-        "the saved recording replays to the same state"
-    );
+    assert_eq!((again.departure, &again.digest), (None, &scene.digest), "it replays to the same state");
     visit_all_steps(&mut lab, &scene);
     play(&mut lab);
 }
@@ -125,27 +123,13 @@ pub fn code(data: &[u8]) {
     }
 }
 
-fn save(lab: &mut Engine) -> String {
-    match lab.handle(Command::Save) {
-        Ok(Reply::Recording(json)) => json,
-        other => panic!("can't save the open run: {other:?}"),
-    }
-}
-
 fn prose(text: &str) {
-    match Prose::parse(text) {
-        Ok(prose) => {
-            for problem in prose.check(&[]) {
-                assert_displayable(&say(&problem.text()));
-            }
-        }
-        Err(problems) => {
-            assert!(!problems.is_empty(), "the text was rejected without an error message");
-            for problem in problems {
-                assert_displayable(&say(&problem.text()));
-            }
-        }
-    }
+    let problems = match Prose::parse(text) {
+        Ok(prose) => prose.check(&[]),
+        Err(problems) if problems.is_empty() => panic!("the text was rejected without an error message"),
+        Err(problems) => problems,
+    };
+    problems.iter().for_each(|problem| assert_displayable(&say(&problem.text())));
 }
 
 /// Runs a command like the page does, and checks that the error or the scene's texts can be displayed.
@@ -177,15 +161,8 @@ fn assert_scene_displayable(scene: &Scene) {
         _ => None,
     });
     let tabs = scene.views.iter().flat_map(|tab| tab.alarm.iter().chain([&tab.title]));
-    for text in scene
-        .happened
-        .iter()
-        .chain(properties)
-        .chain(&scene.departure)
-        .chain(found)
-        .chain(tabs)
-        .chain(diagram.flatten())
-    {
+    let of_run = scene.happened.iter().chain(properties).chain(&scene.departure);
+    for text in of_run.chain(found).chain(tabs).chain(diagram.flatten()) {
         assert!(!say(text).contains('⟦'), "not in the catalog: {text:?}");
     }
 }

@@ -47,8 +47,7 @@ pub fn mutate(text: &str, seed: u64) -> String {
 }
 
 fn truncate(mut text: String) -> String {
-    let end = (0..=text.len().min(LENGTH_MAX)).rev().find(|end| text.is_char_boundary(*end)).unwrap_or(0);
-    text.truncate(end);
+    text.truncate(text.floor_char_boundary(LENGTH_MAX));
     text
 }
 

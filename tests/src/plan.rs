@@ -1,10 +1,8 @@
 //! Plays a lesson without a browser, to learn what its file only implies: the right prediction, and how many events a
 //! solution waits for before each action. The walk in the browser and the walk through the engine both follow these plans.
 
-use quorum_kernel::{Family, LabProtocol, Visitor};
 use quorum_lesson::{Lesson, StepTask};
 use quorum_play::{AnyProtocol, BoundLesson, BoundMove, BoundPuzzle, BoundStep, Task, begin_in, play};
-use quorum_protocols::families::All;
 use quorum_sim::History;
 
 /// What a learner has to know to finish a step.
@@ -38,16 +36,6 @@ pub struct PuzzleMove {
     pub button: Option<String>,
 }
 
-struct Describe;
-
-impl Visitor for Describe {
-    type Output = AnyProtocol;
-
-    fn visit<P: LabProtocol>(self) -> AnyProtocol {
-        AnyProtocol::of::<P>()
-    }
-}
-
 /// A plan for each step.
 pub fn plans(lesson: &Lesson) -> Vec<Plan> {
     let id = &lesson.id;
@@ -56,7 +44,7 @@ pub fn plans(lesson: &Lesson) -> Vec<Plan> {
         let answer = |task: &StepTask| if let StepTask::Quiz { right, .. } = task { Some(right.clone()) } else { None };
         return lesson.steps.iter().map(|step| Plan { answer: answer(&step.ask), ..Plan::default() }).collect();
     }
-    let protocol = All::visit(&lesson.scenario.protocol, Describe).unwrap_or_else(|| panic!("{id}: no such protocol"));
+    let protocol = quorum_protocols::jobs().protocol(&lesson.scenario.protocol).cloned().expect(id);
     let mut history = protocol.start(&lesson.scenario).unwrap_or_else(|why| panic!("{id}: {why:?}"));
     let bound = BoundLesson::new(protocol, lesson.clone()).unwrap_or_else(|fault| panic!("{id}: {fault}"));
     let plan = |step: &BoundStep| {

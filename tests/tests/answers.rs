@@ -8,16 +8,12 @@ use quorum_sim::swept_run;
 
 /// The requests in one run of a sweep, with their replies.
 fn calls<P: LabProtocol>(choice: &Choice, seed: u64) -> Vec<MachineCall> {
-    swept_run::<P>(choice, seed)
-        .activity_log()
-        .calls()
-        .into_iter()
-        .filter_map(|call| {
-            let meaning = P::meaning(call.client, &call.request, call.reply.as_ref().map(|(_, reply)| reply))?;
-            let returned = call.reply.map(|(at, _)| at);
-            Some(MachineCall { client: call.client.to_string(), call: call.call, returned, meaning })
-        })
-        .collect()
+    let calls = swept_run::<P>(choice, seed).activity_log().calls();
+    Vec::from_iter(calls.into_iter().filter_map(|call| {
+        let meaning = P::meaning(call.client, &call.request, call.reply.as_ref().map(|(_, reply)| reply))?;
+        let returned = call.reply.map(|(at, _)| at);
+        Some(MachineCall { client: call.client.to_string(), call: call.call, returned, meaning })
+    }))
 }
 
 /// Checks that the replies are linearizable. Returns how many there were.

@@ -30,6 +30,8 @@ fn prose(body: &str) -> String {
 #[test]
 fn deeply_nested_or_repetitive_markdown_parses_quickly() {
     let long = 256 * 1024;
+    let question =
+        |mark| format!("#### Question\n{}", String::from_iter((0..long / 12).map(|n| format!("{mark} (a{n}) x\n"))));
     for (what, body) in [
         ("quotes", ">".repeat(long)),
         ("spaced quotes", "> ".repeat(long / 2)),
@@ -54,11 +56,8 @@ fn deeply_nested_or_repetitive_markdown_parses_quickly() {
         ("entities", "&amp;".repeat(long / 5)),
         ("sections", (0..long / 12).map(|n| format!("## s{n}\n### x\n")).collect()),
         ("parts", (0..long / 12).map(|n| format!("#### P{n}\n")).collect()),
-        ("answers", format!("#### Question\n{}", (0..long / 12).map(|n| format!("- (a{n}) x\n")).collect::<String>())),
-        (
-            "explanations",
-            format!("#### Question\n{}", (0..long / 12).map(|n| format!("> (a{n}) x\n")).collect::<String>()),
-        ),
+        ("answers", question("-")),
+        ("explanations", question(">")),
         ("definitions", (0..long / 12).map(|n| format!("[a{n}]: b\n")).collect()),
     ] {
         let text = prose(&body);
@@ -90,18 +89,14 @@ fn expensive_lessons_finish_quickly_or_are_rejected() {
     let many =
         |times| format!(r#"{{"all":[{}]}}"#, repeat(r#"{"not":{"value":{"node":"n1","key":"x","value":"y"}}}"#, times));
     let script = |act: &str| format!(r#","script":[{}]"#, repeat(&format!(r#"{{"at-us":1,"act":"{act}"}}"#), 3_000));
-    let value = "x".repeat(30);
+    let (value, long_spans) = ("x".repeat(30), || watch(&repeat(span, 200), never));
     for (what, scenario, step) in [
-        ("long spans", String::new(), watch(&repeat(span, 200), never)),
-        (
-            "no latency",
-            r#","network":{"default":{"latency-us":0,"jitter-us":0}}"#.into(),
-            watch(&repeat(span, 200), never),
-        ),
+        ("long spans", String::new(), long_spans()),
+        ("no latency", r#","network":{"default":{"latency-us":0,"jitter-us":0}}"#.into(), long_spans()),
         (
             "message flood",
             r#","network":{"default":{"duplication-ppm":1000000,"jitter-us":3600000000}}"#.into(),
-            watch(&repeat(span, 200), never),
+            long_spans(),
         ),
         ("endless wait", String::new(), watch(&repeat(&format!(r#"{{"run-until":{never}}}"#), 200), never)),
         ("wide predicate", String::new(), watch(span, &many(4_000))),
@@ -110,11 +105,7 @@ fn expensive_lessons_finish_quickly_or_are_rejected() {
         ("script", script("crash n1"), watch(span, never)),
         ("appends", script(&format!("invoke c1 append x {value}")), watch(&repeat(span, 50), never)),
         ("delays", script("delay n1>n2 RequestVote#1 3600s"), watch(span, never)),
-        (
-            "fast clocks",
-            r#","clocks":{"n1":{"fast-ppm":1000000},"n2":{"fast-ppm":-900000}}"#.into(),
-            watch(&repeat(span, 200), never),
-        ),
+        ("fast clocks", r#","clocks":{"n1":{"fast-ppm":1000000},"n2":{"fast-ppm":-900000}}"#.into(), long_spans()),
     ] {
         let mut lab = quorum_tests::engine();
         let answer = within_time_limit(what, || lab.ask(lesson(&scenario, &step)));
@@ -136,11 +127,8 @@ fn actions_at_the_maximum_time_and_hundreds_of_duplicates_are_handled() {
     let mut lab = quorum_tests::engine();
     let open = || lesson("", &watch("", r#"{"leader":{}}"#));
     lab.ask(open()).expect("a small lesson");
-    for node in 1..=9 {
-        lab.ask(act(&format!("crash n{node}"))).expect("it is up");
-    }
-    for client in 1..=9 {
-        lab.ask(act(&format!("crash c{client}"))).expect("it is up");
+    for role in ["n", "c"] {
+        crate::act_all(&mut lab, &Vec::from_iter((1..=9).map(|number| format!("crash {role}{number}"))));
     }
     let end = lab.ask(Command::Advance { to_us: u64::MAX }).expect("nothing is due");
     assert_eq!(end.clock.now_us, quorum_sim::TIME_MAX, "time stops long before it could overflow");

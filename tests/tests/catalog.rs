@@ -11,27 +11,20 @@ use quorum_scene::i18n::entries;
 
 const INDEX_HTML: &str = include_str!("../../www/index.html");
 
-fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
-    for entry in fs::read_dir(folder).expect("the source folder is readable").flatten() {
-        let path = entry.path();
-        if path.is_dir() && !path.ends_with("tests") && !path.ends_with("testing") {
-            sources(&path, found);
-        } else if path.extension().is_some_and(|end| end == "rs") && !path.ends_with("tests.rs") {
-            found.push(path);
-        }
-    }
-}
-
 /// The code in a folder of `crates` without its tests, which can use messages that don't exist.
 fn code(name: &str) -> String {
     let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates");
-    let mut found = Vec::new();
-    sources(&crates.join(name), &mut found);
+    let folder = crates.join(name);
+    let is_product = |path: &&PathBuf| {
+        let mut parts = path.strip_prefix(&folder).expect("it's in the folder").iter();
+        path.extension().is_some_and(|end| end == "rs")
+            && !parts.any(|part| part == "tests" || part == "testing" || part == "tests.rs")
+    };
     let read = |path: &PathBuf| {
         let text = fs::read_to_string(path).expect("the source file is readable");
         text.split("#[cfg(test)]").next().unwrap_or_default().to_owned()
     };
-    found.iter().map(read).collect()
+    crate::files_in(&folder).iter().filter(is_product).map(read).collect()
 }
 
 /// The strings in quotes right after each `marker`. Skips markers that are the end of a longer word, such as
@@ -103,11 +96,8 @@ fn the_page_has_no_unused_messages() {
         + INDEX_HTML;
     let verbs =
         quorum_board::frame::Verb::ALL.map(|(_, word)| [format!("board-verb-{word}"), format!("board-did-{word}")]);
-    let ids = sentences
-        .iter()
-        .map(|sentence| sentence.id.as_str())
-        .filter(|id| verbs.as_flattened().iter().all(|it| it != id));
-    let unused: Vec<&str> = ids.filter(|id| !code.contains(&format!("\"{id}\""))).collect();
+    let ids = sentences.iter().map(|sentence| &sentence.id).filter(|id| !verbs.as_flattened().contains(id));
+    let unused: Vec<_> = ids.filter(|id| !code.contains(&format!("\"{id}\""))).collect();
     assert!(unused.is_empty(), "unused messages: {unused:?}");
 }
 
@@ -215,13 +205,8 @@ fn the_workshop_and_its_texts_match() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../www/workshop");
     let read =
         |name: &str| fs::read_to_string(folder.join(format!("workshop{name}.js"))).expect("the file is readable");
-    let used = named(
-        &["", "-editor", "-judge", "-results", "-recap", "-local", "-language"]
-            .map(read)
-            .concat()
-            .replace("\"workshop-", " @\"workshop-"),
-        "@",
-    );
+    let scripts = ["", "-editor", "-judge", "-results", "-recap", "-local", "-language"].map(read).concat();
+    let used = named(&scripts.replace("\"workshop-", " @\"workshop-"), "@");
     let ids = entries(quorum_dispatch::FOR_PROGRAMS).0.into_iter().map(|entry| entry.id);
     assert_eq!(used, ids.filter(|id| id.starts_with("workshop-")).collect());
 }

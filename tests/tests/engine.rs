@@ -177,32 +177,22 @@ fn a_rejected_action_gets_an_error_and_changes_nothing() {
 fn every_text_in_a_long_faulty_run_is_in_the_catalog() {
     let (mut lab, _) = open(5);
     let labels = crate::explanations::FAULTS.into_iter().chain(["crash n5", "crash n4", "crash n3"]);
-    let mut output = String::new();
     for label in labels {
         lab.ask(Command::Inspect { node: "n1".parse().ok() }).expect("a member");
         for _ in 0..80 {
             let scene = lab.ask(Command::Forward).expect("something is due");
-            let texts = scene
-                .happened
-                .iter()
-                .chain(scene.properties.iter().flat_map(|p| [&p.title, &p.detail, &p.fault_model]));
+            let properties = scene.properties.iter().flat_map(|p| [&p.title, &p.detail, &p.fault_model]);
             let nodes = scene.nodes.iter().flat_map(|node| [Some(&node.caption), node.badge.as_ref()]).flatten();
             let rest =
                 scene.legend.iter().map(|item| &item.words).chain(scene.timeline.eras.iter().map(|era| &era.words));
             let more = scene.tallies.iter().map(|tally| &tally.title).chain([&scene.title, &scene.meters.since]);
-            let lost = scene
-                .flights
-                .iter()
-                .filter_map(|f| if let Fate::Lost { why, .. } = &f.fate { Some(why) } else { None });
-            for text in texts.chain(nodes).chain(rest).chain(more).chain(lost) {
-                output += &say(text);
-                output.push('\n');
-            }
+            let fates = scene.flights.iter().map(|flight| &flight.fate);
+            let lost = fates.filter_map(|fate| if let Fate::Lost { why, .. } = fate { Some(why) } else { None });
+            let texts = scene.happened.iter().chain(properties).chain(nodes).chain(rest).chain(more).chain(lost);
+            assert_eq!(texts.map(say).find(|text| text.contains('⟦')), None);
         }
         let _may_be_refused = lab.ask(act(label));
     }
-    let missing = output.lines().find(|line| line.contains('⟦'));
-    assert_eq!(missing, None);
 }
 
 const LESSON: &str = r#"{
@@ -219,10 +209,8 @@ const LESSON: &str = r#"{
 
 fn lesson(done: &[&str]) -> Command {
     let done = done.iter().map(|id| (*id).to_owned()).collect();
-    Command::OpenLesson(LessonSource {
-        saved: SavedProgress { done, ..SavedProgress::default() },
-        ..LessonSource::new("tiny", LESSON)
-    })
+    let saved = SavedProgress { done, ..SavedProgress::default() };
+    Command::OpenLesson(LessonSource { saved, ..LessonSource::new("tiny", LESSON) })
 }
 
 #[test]
@@ -243,10 +231,10 @@ fn completed_steps_are_restored_from_saved_progress() {
 #[test]
 fn a_saved_first_answer_is_not_overwritten() {
     let saved = SavedProgress { first_answers: [("ask".to_owned(), false)].into(), ..SavedProgress::default() };
-    let mut lab = quorum_tests::engine();
-    let open = Command::OpenLesson(LessonSource { saved, ..LessonSource::new("tiny", LESSON) });
+    let (mut lab, scene) =
+        crate::start(Command::OpenLesson(LessonSource { saved, ..LessonSource::new("tiny", LESSON) }));
     let right = |scene: Scene| scene.lesson.expect("a lesson is open").steps.iter().map(|step| step.right).collect();
-    let opened: Vec<_> = right(lab.ask(open).expect("a good lesson"));
+    let opened: Vec<_> = right(scene);
     assert_eq!(opened, [None, None, Some(false)]);
     lab.ask(Command::Step { index: 2 }).expect("a step");
     let answered: Vec<_> = right(lab.ask(Command::Choose { answer: "b".to_owned() }).expect("the right answer"));

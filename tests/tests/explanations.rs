@@ -1,8 +1,7 @@
 //! Tests “Why?” and “Did it matter?” with the commands that the page sends.
 
-use quorum_kernel::Text;
 use quorum_protocols::raft::Raft;
-use quorum_scene::{CausalRole, Command, Reply, Scenario, Scene, i18n::say};
+use quorum_scene::{CausalRole, Command, Scenario, Scene, i18n::say};
 use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
 
@@ -75,10 +74,8 @@ fn leaving_out_a_fault_creates_a_branch_that_can_be_opened() {
     let faults: Vec<&str> = scene.events.iter().filter(|event| event.fault).map(|event| event.label.as_str()).collect();
     assert_eq!(faults, ["crash n3", "pause n1"], "recoveries and protocol events aren't faults");
     let explained = lab.ask(Command::Without { event: 5 }).expect("a manual fault");
-    assert_eq!(
-        (&explained.clock, &explained.digest, &explained.happened),
-        (&scene.clock, &scene.digest, &scene.happened)
-    );
+    assert_eq!((&explained.clock, &explained.digest), (&scene.clock, &scene.digest));
+    assert_eq!(explained.happened, scene.happened);
     let without = explained.without.clone().expect("an answer");
     assert!(!without.same);
     assert_eq!((without.label.as_str(), without.passed_over.as_slice()), ("crash n3", &["restart n3".to_owned()][..]));
@@ -166,7 +163,6 @@ pub const FAULTS: [&str; 15] = [
 #[test]
 fn every_reason_has_a_text_and_the_list_is_bounded() {
     let (mut lab, _) = crate::cluster(Scenario { clients: 1, ..Scenario::of::<Raft>(5) });
-    let mut texts: Vec<Text> = Vec::new();
     let mut reasons = std::collections::BTreeSet::new();
     for label in FAULTS {
         let mut scene = lab.ask(act(label)).expect(label);
@@ -180,19 +176,18 @@ fn every_reason_has_a_text_and_the_list_is_bounded() {
             let why = lab.ask(Command::Why { event: scene.clock.event }).expect("it is there").why.expect("an answer");
             assert!(why.rows.len() <= 60 && why.marks.len() <= 460, "{} rows", why.rows.len());
             reasons.extend(why.rows.iter().flat_map(|row| &row.because).map(|text| text.id.clone()));
-            texts.extend(why.rows.iter().take(8).flat_map(|row| row.because.clone()).chain([why.words.clone()]));
+            let texts = why.rows.iter().take(8).flat_map(|row| &row.because).chain([&why.words]);
+            assert_eq!(texts.map(say).find(|text| text.contains('⟦')), None);
             assert!(why.rows.iter().all(|row| !row.because.is_empty()), "{:?}", why.rows);
         }
     }
-    let missing = texts.iter().map(say).find(|text| text.contains('⟦'));
-    assert_eq!(missing, None);
     assert!(reasons.len() >= 12, "{reasons:?}");
 }
 
 #[test]
 fn showing_a_recording_stops_at_the_violation_and_clears_the_explanations() {
     let (mut lab, scene) = two_leaders();
-    let Ok(Reply::Recording(json)) = lab.handle(Command::Save) else { panic!("a recording") };
+    let json = lab.save();
     lab.ask(Command::Without { event: 5 }).expect("a manual fault");
     let property = Some("election-safety".to_owned());
     let shown = lab.ask(Command::Show { json: json.clone(), property }).expect("a good recording");

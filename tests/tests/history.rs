@@ -5,7 +5,7 @@ use quorum_protocols::raft::Raft;
 use quorum_sim::{History, LabeledAction, Recording, Scenario};
 use quorum_tests::act;
 
-use crate::{run, run_to};
+use crate::{perform_all, perform_at, run, run_for, run_to, why::label};
 
 fn fresh(seed: u64) -> History<Raft> {
     History::new(Scenario::of::<Raft>(seed)).expect("a good scenario")
@@ -82,13 +82,8 @@ fn an_impossible_scripted_action_is_skipped() {
         line(9_000_000, "crash n3"),
     ];
     let mut history = run_to(120_000, History::<Raft>::new(scenario.clone()).expect("a good scenario"));
-    let label =
-        |history: &History<Raft>, index| history.event(history.branch(), index).map(|event| event.action.to_string());
-    assert_eq!(
-        (history.index(), label(&history, 1)),
-        (1, Some("crash n2".to_owned())),
-        "the impossible actions are skipped"
-    );
+    assert_eq!(history.index(), 1, "the impossible actions are skipped");
+    assert_eq!(label(&history, 1), "crash n2");
     assert_eq!(history.at(), 120_000, "skipping them doesn't stop time");
 
     // If a manual action makes the scripted one possible, it runs.
@@ -96,18 +91,15 @@ fn an_impossible_scripted_action_is_skipped() {
     history.set_time(105_000);
     history.act(act("crash n1")).expect("n1 is up");
     run(&mut history, 110_000);
-    assert_eq!(label(&history, 3), Some("restart n1".to_owned()));
+    assert_eq!(label(&history, 3), "restart n1");
 
     // With all servers down, only the last scripted action is still due. Manual actions before it must replay.
-    for node in ["n1", "n3", "n4", "n5"] {
-        history.act(act(&format!("crash {node}"))).expect(node);
-    }
+    perform_all(&mut history, &["crash n1", "crash n3", "crash n4", "crash n5"]);
     history.set_time(5_000_000);
     assert!(!history.forward().expect("room for more"), "n3 cannot crash again, so nothing is due");
     history.act(act("restart n3")).expect("n3 is down");
     run(&mut history, 9_500_000);
-    let index = history.index();
-    assert!((1..=index).any(|index| label(&history, index) == Some("crash n3".to_owned())));
+    assert!((1..=history.index()).any(|index| label(&history, index) == "crash n3"));
     let replay = Recording::of(&history).replay::<Raft>().expect("a good recording");
     assert_eq!((replay.departure, position(&replay.history)), (None, position(&history)));
 }
@@ -134,9 +126,8 @@ fn performing_a_scheduled_event_manually_forks() {
 
 #[test]
 fn costs_count_from_the_same_action_after_seeking() {
-    let mut history = run_to(700_000, fresh(42));
-    history.act(act("crash n1")).expect("n1 is up");
-    run(&mut history, 1_000_000);
+    let mut history = fresh(42);
+    perform_at(&mut history, &[(700_000, "crash n1")], 1_000_000);
     let (mark, end) = (history.run().mark().clone(), history.index());
     assert_eq!((mark.action.as_deref(), mark.at), (Some("crash n1"), 700_000));
     history.seek(0);
@@ -148,9 +139,8 @@ fn costs_count_from_the_same_action_after_seeking() {
 #[test]
 fn forward_due_ignores_recorded_manual_actions() {
     let untouched = run_to(2_000_000, fresh(3));
-    let mut history = run_to(500_000, fresh(3));
-    history.act(act("crash n1")).expect("n1 is up");
-    run(&mut history, 2_000_000);
+    let mut history = fresh(3);
+    perform_at(&mut history, &[(500_000, "crash n1")], 2_000_000);
     history.go(0);
     history.seek(0);
     while history.due_at().is_some_and(|at| at <= 2_000_000) {
@@ -226,8 +216,7 @@ fn two_branches_share_the_events_before_their_fork() {
         history.go(from);
         history.seek(at);
         history.act(act(label)).expect("it is up");
-        let to = history.at() + 300_000;
-        run(&mut history, to);
+        run_for(&mut history, 300_000);
     }
     assert_eq!(history.shared(0, 0), end);
     for (one, other, events) in [(0, 1, 40), (1, 2, 60), (0, 2, 40), (1, 3, 20), (2, 3, 20), (2, 4, 50), (4, 1, 50)] {

@@ -11,24 +11,14 @@ use quorum_tests::{
     mutate::{mutate, mutate_code, mutate_link},
 };
 
-fn project() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
-}
-
 /// The files under these folders, sorted by path so that a seed gives the same input on every machine.
 fn files(folders: &[&str], suffixes: &[&str]) -> Vec<(PathBuf, String)> {
-    let mut open: Vec<PathBuf> = folders.iter().map(|folder| project().join(folder)).collect();
+    let project = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let paths = folders.iter().flat_map(|folder| crate::files_in(&project.join(folder)));
     let mut found = Vec::new();
-    while let Some(folder) = open.pop() {
-        for entry in std::fs::read_dir(&folder).unwrap_or_else(|why| panic!("{}: {why}", folder.display())) {
-            let path = entry.expect("a folder can be listed").path();
-            if path.is_dir() {
-                open.push(path);
-            } else if suffixes.iter().any(|end| path.to_string_lossy().ends_with(end)) {
-                let bytes = std::fs::read(&path).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
-                found.push((path, String::from_utf8_lossy(&bytes).into_owned()));
-            }
-        }
+    for path in paths.filter(|path| suffixes.iter().any(|end| path.to_string_lossy().ends_with(end))) {
+        let bytes = std::fs::read(&path).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
+        found.push((path, String::from_utf8_lossy(&bytes).into_owned()));
     }
     found.sort();
     assert!(!found.is_empty(), "no input files in {folders:?}");
@@ -80,12 +70,8 @@ fn mutated_links_do_not_panic() {
 #[test]
 #[ignore = "takes several seconds"]
 fn mutated_code_does_not_panic() {
-    fuzz(
-        hostile::code,
-        mutate_code,
-        &files(&["tests/labs/right", "lessons/repair-lock", "lessons/repair-paxos"], &[".js"]),
-        200,
-    );
+    let files = files(&["tests/labs/right", "lessons/repair-lock", "lessons/repair-paxos"], &[".js"]);
+    fuzz(hostile::code, mutate_code, &files, 200);
 }
 
 #[test]
@@ -100,10 +86,8 @@ fn mutated_histories_and_uploads_do_not_panic() {
 fn most_mutations_change_the_file_and_keep_it_valid_json() {
     let (_, text) = files(&["lessons"], &["lesson.json"]).remove(0);
     let changed: Vec<String> = (0..200).map(|seed| mutate(&text, seed)).collect();
-    assert!(
-        changed.iter().filter(|changed| **changed != text).count() > 190,
-        "most mutations differ from the original"
-    );
+    let different = changed.iter().filter(|changed| **changed != text).count();
+    assert!(different > 190, "only {different} of 200 differ from the original");
     let readable = changed.iter().filter(|changed| serde_json::from_str::<serde_json::Value>(changed).is_ok()).count();
     assert!(readable > 120, "only {readable} of 200 are still valid JSON");
     assert_eq!(mutate(&text, 7), mutate(&text, 7));

@@ -31,6 +31,8 @@ mod views;
 mod why;
 mod wire;
 
+use std::path::{Path, PathBuf};
+
 use quorum_kernel::LabProtocol;
 use quorum_scene::{Command, Scenario, Scene, i18n::say};
 use quorum_scene_engine::Engine;
@@ -69,6 +71,12 @@ fn cluster(scenario: Scenario) -> (Engine, Scene) {
     start(Command::Open(Box::new(scenario)))
 }
 
+fn cluster_with_view(scenario: Scenario, view: &str) -> Engine {
+    let (mut lab, _) = cluster(scenario);
+    ask(&mut lab, Command::View { id: Some(view.to_owned()) });
+    lab
+}
+
 fn run<P: LabProtocol>(history: &mut History<P>, to: u64) {
     history.advance(to, u32::MAX).expect("room for more");
 }
@@ -79,6 +87,10 @@ fn run_to<P: LabProtocol>(to: u64, mut history: History<P>) -> History<P> {
     history
 }
 
+fn run_for<P: LabProtocol>(history: &mut History<P>, span: u64) {
+    run(history, history.at() + span);
+}
+
 /// Returns the number of the action's event.
 fn perform<P: LabProtocol>(history: &mut History<P>, label: &str) -> u32 {
     history.act(quorum_tests::act(label)).expect(label);
@@ -87,4 +99,20 @@ fn perform<P: LabProtocol>(history: &mut History<P>, label: &str) -> u32 {
 
 fn perform_all<P: LabProtocol>(history: &mut History<P>, labels: &[&str]) {
     labels.iter().for_each(|label| _ = perform(history, label));
+}
+
+/// Performs each action at its time, and then runs until `end`.
+fn perform_at<P: LabProtocol>(history: &mut History<P>, actions: &[(u64, &str)], end: u64) {
+    for (at, label) in actions {
+        run(history, *at);
+        perform(history, label);
+    }
+    run(history, end);
+}
+
+/// The files in a folder and in its subfolders.
+fn files_in(folder: &Path) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(folder).unwrap_or_else(|why| panic!("{}: {why}", folder.display()));
+    let paths = entries.map(|entry| entry.expect("a folder can be listed").path());
+    paths.flat_map(|path| if path.is_dir() { files_in(&path) } else { vec![path] }).collect()
 }

@@ -11,9 +11,8 @@ use quorum_kernel::Text;
 use quorum_lesson::{
     BYTES_MAX, GLOSSARY_BYTES_MAX, Glossary, PROGRESS_BYTES_MAX, SavedProgress, prose::PROSE_BYTES_MAX,
 };
-use quorum_scene::{
-    Command, LessonSource, RECORDING_BYTES_MAX, Reply, i18n::say, link, link::PAYLOAD_MAX, read_lesson,
-};
+use quorum_scene::{Command, LessonSource, RECORDING_BYTES_MAX, i18n::say, link, link::PAYLOAD_MAX, read_lesson};
+use quorum_tests::Ask;
 
 /// A valid lesson and its text.
 const LESSON: &str = r#"{ "format": 1, "id": "broken", "minutes": 5, "scenario": { "protocol": "raft", "servers": 3, "seed": "1" },
@@ -36,11 +35,8 @@ fn words(markdown: &str) -> Option<String> {
 }
 
 fn recording(json: &str) -> Option<String> {
-    match quorum_tests::engine().handle(Command::OpenRecording { json: json.to_owned(), lesson: None }) {
-        Ok(Reply::Scene(scene)) => scene.departure.as_ref().map(say),
-        Ok(Reply::Recording(_) | Reply::Log(_) | Reply::Attempt(_) | Reply::SearchJob(_)) => None,
-        Err(problem) => Some(say(&problem.text)),
-    }
+    let opened = quorum_tests::engine().ask(Command::OpenRecording { json: json.to_owned(), lesson: None });
+    opened.map_or_else(|problem| Some(problem.text), |scene| scene.departure).map(|why| say(&why))
 }
 
 fn payload(text: &str) -> Option<String> {
@@ -102,17 +98,12 @@ fn until(predicate: &str) -> String {
 #[test]
 fn malformed_lessons_get_the_expected_errors() {
     let deep = |depth: usize| format!("{}{{\"leader\":{{}}}}{}", "{\"not\":".repeat(depth), "}".repeat(depth));
+    let quizzes = r#"{"quiz":{"id":"q","answers":["a","b"],"right":"a"}},"#.repeat(60);
     let generated = [
         ("made-oversized", format!("{}{LESSON}", " ".repeat(BYTES_MAX))),
         ("made-nested-a-little", until(&deep(40))),
         ("made-nested-deep", until(&deep(4_000))),
-        (
-            "made-many-steps",
-            LESSON.replace(
-                "[{ \"watch\"",
-                &format!("[{}{{ \"watch\"", r#"{"quiz":{"id":"q","answers":["a","b"],"right":"a"}},"#.repeat(60)),
-            ),
-        ),
+        ("made-many-steps", LESSON.replace("[{ \"watch\"", &format!("[{quizzes}{{ \"watch\""))),
         ("made-many-predicates", until(&format!("{{\"all\":[{}]}}", vec!["{\"leader\":{}}"; 3_000].join(",")))),
     ];
     golden("lessons", lesson, &generated, &[]);

@@ -19,27 +19,19 @@ fn request_cost(history: &History<Raft>) -> RequestCost<Raft> {
     history.request_cost().expect("it was answered")
 }
 
-fn sent(request_cost: &RequestCost<Raft>, kind: &str) -> u32 {
-    let place = Raft::kind_named(kind).expect("a kind");
-    request_cost.messages.get(&place).copied().unwrap_or(0)
-}
-
 #[test]
 fn a_write_costs_two_round_trips_and_a_forced_write_at_a_majority() {
     let request_cost = request_cost(&after_request("put x 1"));
+    let sent = |kind| request_cost.messages.get(&Raft::kind_named(kind).expect(kind)).copied().unwrap_or(0);
     assert_eq!(request_cost.call.request.to_string(), "put x 1");
     // Client to leader, leader to followers, and both back.
     assert_eq!(request_cost.hops, 4);
-    assert_eq!((sent(&request_cost, "Request"), sent(&request_cost, "Reply")), (1, 1));
-    assert!(
-        sent(&request_cost, "AppendEntries") >= 4 && sent(&request_cost, "AppendResponse") >= 2,
-        "{request_cost:?}"
-    );
+    assert_eq!((sent("Request"), sent("Reply")), (1, 1));
+    assert!(sent("AppendEntries") >= 4 && sent("AppendResponse") >= 2, "{request_cost:?}");
     // The leader and at least two followers, each at most once.
     assert!((3..=5).contains(&request_cost.forced_writes), "{request_cost:?}");
     assert!(request_cost.bytes > 200, "{request_cost:?}");
-    let votes = sent(&request_cost, "RequestVote") + sent(&request_cost, "Vote");
-    assert_eq!(votes, 0, "there was no election");
+    assert_eq!(sent("RequestVote") + sent("Vote"), 0, "there was no election");
 }
 
 #[test]

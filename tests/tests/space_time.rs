@@ -16,9 +16,7 @@ use crate::act_on as act;
 
 /// Opens a five-server cluster with the diagram showing.
 fn open() -> Engine {
-    let (mut lab, _) = crate::cluster(Scenario { servers: 5, ..Scenario::of::<Raft>(42) });
-    lab.ask(Command::View { id: Some("space-time".to_owned()) }).expect("every run has it");
-    lab
+    crate::cluster_with_view(Scenario { servers: 5, ..Scenario::of::<Raft>(42) }, "space-time")
 }
 
 fn advance(lab: &mut Engine, to_us: u64) -> Scene {
@@ -91,9 +89,8 @@ fn an_election_has_its_events_in_lanes_and_its_messages_between_them() {
     }
     // Scheduled events are drawn after all the others.
     let due = shown.branch.events.iter().filter(|event| event.event.is_none());
-    assert!(
-        due.clone().count() >= 4 && due.clone().all(|event| event.x > all[all.len() - 1].x && event.x < shown.width)
-    );
+    assert!(due.clone().count() >= 4);
+    assert!(due.clone().all(|event| event.x > all[all.len() - 1].x && event.x < shown.width));
 }
 
 #[test]
@@ -102,9 +99,7 @@ fn faults_have_a_place_and_lost_messages_a_reason() {
     advance(&mut lab, 400_000);
     act(&mut lab, "crash n1");
     let crashed = events(&lab.ask(Command::Look).expect("a run is open")).last().map(|event| event.x);
-    for link in ["n2|n3", "n2|n4", "n2|n5"] {
-        act(&mut lab, &format!("cut {link}"));
-    }
+    crate::act_all(&mut lab, &["cut n2|n3", "cut n2|n4", "cut n2|n5"]);
     let scene = advance(&mut lab, 900_000);
     let shown = diagram(&scene);
     assert_eq!(shown.branch.down, [(NodeId::server(1), crashed.expect("an event"), None)]);
@@ -113,15 +108,10 @@ fn faults_have_a_place_and_lost_messages_a_reason() {
     let [cut] = cuts[..] else { panic!("one partition is one event: {cuts:?}") };
     assert!(matches!(&cut.place, DiagramPlace::Links(links) if links.len() == 3));
     assert_eq!(say(&cut.words), "The links n2|n3, n2|n4 and n2|n5 were cut.");
-    let lost: BTreeSet<String> = shown
-        .branch
-        .messages
-        .iter()
-        .filter_map(|message| match &message.fate {
-            DiagramFate::Lost { why, halfway: false } => Some(say(why)),
-            _ => None,
-        })
-        .collect();
+    let lost = BTreeSet::from_iter(shown.branch.messages.iter().filter_map(|message| match &message.fate {
+        DiagramFate::Lost { why, halfway: false } => Some(say(why)),
+        _ => None,
+    }));
     assert!(lost.contains("n1 is down") && lost.iter().any(|why| why.ends_with("is cut")), "{lost:?}");
 }
 

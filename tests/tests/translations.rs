@@ -1,25 +1,21 @@
 //! The Chinese lessons use the same terms as the English ones. The lesson check compares the rest, for any language.
 
-use std::{collections::BTreeSet, fs, path::Path, sync::LazyLock};
+use std::{collections::BTreeSet, sync::LazyLock};
 
 use quorum_lesson::{Curriculum, Glossary, prose::Prose};
 use regex::Regex;
 
-fn read(file: &str) -> Option<String> {
-    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons").join(file)).ok()
-}
+use crate::lessons::file;
 
 #[test]
 fn terms_follow_the_glossary_and_are_introduced_with_their_english_name() {
-    let english_terms = Glossary::parse(&read("glossary/en.json").expect("it exists")).expect("it's valid");
+    let english_terms = Glossary::parse(&file("glossary/en.json")).expect("it's valid");
     let mut chinese_terms = english_terms.clone();
-    chinese_terms.translate(&read("glossary/zh.json").expect("it exists")).expect("it's valid");
-    let curriculum = Curriculum::parse(&read("index.json").expect("it exists")).expect("it's valid");
+    chinese_terms.translate(&file("glossary/zh.json")).expect("it's valid");
+    let curriculum = Curriculum::parse(&file("index.json")).expect("it's valid");
     let mut problems = Vec::new();
     for id in curriculum.lessons() {
-        let Some((english, chinese)) = &read(&format!("{id}/en.md")).zip(read(&format!("{id}/zh.md"))) else {
-            continue;
-        };
+        let [english, chinese] = &["en", "zh"].map(|code| file(&format!("{id}/{code}.md")));
         let used = |glossary: &Glossary, text| glossary.mark(id, &mut Prose::parse(text).expect("it's valid"));
         let translated: BTreeSet<String> = used(&chinese_terms, chinese).into_iter().map(|term| term.id).collect();
         for term in used(&english_terms, english) {

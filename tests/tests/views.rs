@@ -10,9 +10,7 @@ use crate::act_on as act;
 
 /// Opens a cluster with five servers and `clients` clients, and selects a view.
 fn open(clients: u8, view: &str) -> Engine {
-    let (mut lab, _) = crate::cluster(Scenario { clients, ..Scenario::of::<Raft>(42) });
-    lab.ask(Command::View { id: Some(view.to_owned()) }).expect("any view ID is accepted");
-    lab
+    crate::cluster_with_view(Scenario { clients, ..Scenario::of::<Raft>(42) }, view)
 }
 
 fn advance(lab: &mut Engine, ms: u64) -> Scene {
@@ -52,10 +50,8 @@ fn the_available_views_depend_on_the_protocol_and_the_clients() {
     assert_eq!(tabs(&scene), ["Picture", "Space-time", "Operations", "Terms", "Logs"]);
     assert_eq!(scene.view, None, "an unknown view doesn't open");
     let scene = advance(&mut open(0, "operations"), 1);
-    assert_eq!(
-        (tabs(&scene), scene.view),
-        (["Picture", "Space-time", "Terms", "Logs"].map(str::to_owned).into(), None)
-    );
+    assert_eq!(tabs(&scene), ["Picture", "Space-time", "Terms", "Logs"]);
+    assert_eq!(scene.view, None);
 }
 
 #[test]
@@ -133,10 +129,8 @@ fn a_crashed_client_leaves_its_call_open_and_drops_queued_requests() {
     act(&mut lab, "invoke c1 put x 1");
     act(&mut lab, "invoke c1 put x 2");
     // Run until the write is applied and the reply is in transit.
-    let answered = |scene: &Scene| {
-        let answer = |flight: &quorum_scene::FlightView| flight.fields.iter().any(|field| field.name == "answer");
-        scene.flights.iter().any(|flight| answer(flight))
-    };
+    let answered =
+        |scene: &Scene| scene.flights.iter().flat_map(|it| it.fields.iter()).any(|field| field.name == "answer");
     while !answered(&lab.ask(Command::Forward).expect("something is due")) {}
     let crashed = act(&mut lab, "crash c1");
     let at = crashed.clock.now_us;
@@ -210,11 +204,8 @@ fn a_board_shows_what_each_node_knows() {
 
 /// Opens a default-size hash ring with a few keys, and selects a view.
 fn ring(view: &str) -> Engine {
-    let (mut lab, _) = crate::cluster(Scenario::of::<HashRing>(42));
-    lab.ask(Command::View { id: Some(view.to_owned()) }).expect("any view ID is accepted");
-    for key in ["q", "x", "y"] {
-        act(&mut lab, &format!("invoke c1 put {key} 1"));
-    }
+    let mut lab = crate::cluster_with_view(Scenario::of::<HashRing>(42), view);
+    crate::act_all(&mut lab, &["invoke c1 put q 1", "invoke c1 put x 1", "invoke c1 put y 1"]);
     advance(&mut lab, 400);
     lab
 }
@@ -286,8 +277,7 @@ fn weaker_models_judge_replies_that_are_not_linearizable() {
 fn a_queued_read_comes_after_the_write_before_it() {
     use quorum_protocols::quorum_store::QuorumStore;
     let options = [("r", 1), ("w", 1), ("anti-entropy", 0)].map(|(id, value)| (id.to_owned(), value)).into();
-    let (mut lab, _) = crate::cluster(Scenario { options, ..Scenario::of::<QuorumStore>(1) });
-    lab.ask(Command::View { id: Some("operations".to_owned()) }).expect("the view exists");
+    let mut lab = crate::cluster_with_view(Scenario { options, ..Scenario::of::<QuorumStore>(1) }, "operations");
     // The read starts in the same microsecond in which the write returns.
     crate::act_all(&mut lab, &["cut n1|n3", "invoke c1 put x 1", "invoke c1 get x via n3"]);
     let scene = advance(&mut lab, 200);

@@ -114,9 +114,7 @@ fn a_liveness_violation_is_found_and_replays() {
     let outcome = |space| search::search(space, Limits::default(), 1).1;
     assert!(matches!(outcome(space("returned")), Outcome::Complete), "a lease expires by itself");
     // The resource is never used unless a client requests it.
-    let Outcome::Broken(broken) = outcome(space("used")) else {
-        panic!("expected a run in which the resource is never used")
-    };
+    let Outcome::Broken(broken) = outcome(space("used")) else { panic!("it is used in every run") };
     let mut history = history();
     history.follow(Timing::Bounded(BOUNDS), &broken.run).expect("the run that was found");
     history.follow(Timing::Bounded(BOUNDS), &broken.fair).expect("the fair schedule");

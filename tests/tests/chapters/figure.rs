@@ -16,7 +16,6 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{check_each, ensure, path, read};
-use crate::lessons::text_claims::Describe;
 
 pub const MAIN_RUN: &str = "run";
 
@@ -85,7 +84,7 @@ impl Script {
         let json = json!({"format": 1, "id": "figure", "minutes": 1, "scenario": self.scenario, "steps": steps});
         let lesson = Lesson::parse(&json.to_string()).map_err(|fault| say(&fault.text()))?;
         ensure(lesson.scenario.protocol == protocol, "run the chapter's own protocol")?;
-        let protocol = quorum_protocols::visit(protocol, Describe).expect("it's listed");
+        let protocol = quorum_protocols::jobs().protocol(protocol).cloned().expect("it's listed");
         BoundLesson::new(protocol, lesson).map_err(|fault| say(&fault.text()))
     }
 
@@ -192,7 +191,7 @@ fn figure(protocol: &str, name: &str, script: &Script) -> Result<String, String>
 fn figures(protocol: &str) -> Result<String, String> {
     let scripts = Script::read_all(protocol)?;
     ensure(!scripts[MAIN_RUN].is_of_variant(), "run.json has to run the correct protocol")?;
-    let ProtocolInfo { texts, rules, .. } = quorum_protocols::visit(protocol, Describe).expect("it's listed").info;
+    let ProtocolInfo { texts, rules, .. } = quorum_protocols::jobs().protocol(protocol).expect("it's listed").info;
     let results =
         scripts.iter().map(|(name, script)| figure(protocol, name, script).map_err(|why| format!("{name}: {why}")));
     let (figures, problems): (Vec<_>, Vec<_>) = results.partition(Result::is_ok);

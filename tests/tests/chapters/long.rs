@@ -86,10 +86,8 @@ fn each_odd_state_is_reached_by_the_correct_protocol() {
         for state in states {
             let script = figure.captures(state).and_then(|found| scripts.get(&found[1]));
             let is_legal = script.is_some_and(|script| !script.is_of_variant() && !script.ends_broken());
-            ensure(
-                is_legal,
-                format!("“{}” needs a run of the correct protocol", state.lines().next().unwrap_or_default()),
-            )?;
+            let title = state.lines().next().unwrap_or_default();
+            ensure(is_legal, format!("“{title}” needs a run of the correct protocol"))?;
         }
         Ok(())
     });

@@ -5,7 +5,7 @@ use quorum_sim::{Cause, Causes, History, Reason::*};
 
 use super::{beat::Beat, fixed_latency, history_with, perform, run};
 use crate::{
-    perform_all, run_to,
+    perform_all, perform_at, run_to,
     why::{cause, find},
 };
 
@@ -20,26 +20,19 @@ fn a_queued_message_depends_on_the_delivery_of_the_one_ahead() {
     run(&mut history, 90_000);
     let (sent, ahead) = (find(&history, "fire c1 beat"), find(&history, "deliver c1>c2 Beat#1"));
     let head_causes = causes(&history, "deliver c1>c2 Beat#1");
-    assert!(
-        head_causes.contains(&cause(sent, Sent)) && head_causes.contains(&cause(delay, Delayed)),
-        "{head_causes:?}"
-    );
+    assert!([cause(sent, Sent), cause(delay, Delayed)].iter().all(|it| head_causes.contains(it)), "{head_causes:?}");
     assert!(!head_causes.iter().any(|cause| cause.why == ClearedChannel));
     let behind = causes(&history, "deliver c1>c2 Beat#2");
     assert!(behind.contains(&cause(ahead, ClearedChannel)), "{behind:?}");
-    assert!(
-        causes(&history, "deliver n1>n2 Beat#2").iter().all(|cause| cause.why != ClearedChannel),
-        "messages on unordered channels don't wait"
-    );
+    let unordered = causes(&history, "deliver n1>n2 Beat#2");
+    assert!(unordered.iter().all(|cause| cause.why != ClearedChannel), "messages on unordered channels don't wait");
 }
 
 #[test]
 fn a_disconnect_depends_on_the_crash_that_caused_it() {
     let mut history = run_to(45_000, history_with(fixed_latency(15_000)));
     let crash = perform(&mut history, "crash c1");
-    run(&mut history, 50_000);
-    perform(&mut history, "restart c1");
-    run(&mut history, 110_000);
+    perform_at(&mut history, &[(50_000, "restart c1")], 110_000);
     assert!(causes(&history, "disconnect c1>c2").contains(&cause(crash, Closed)));
 }
 
@@ -47,10 +40,8 @@ fn a_disconnect_depends_on_the_crash_that_caused_it() {
 fn a_restart_depends_only_on_the_writes_that_survived() {
     for (crash, last) in [("crash c1", 1), ("crash c1 keep 1", 2), ("crash c1 keep 2", 3)] {
         let mut history = history_with(fixed_latency(15_000));
-        perform_all(
-            &mut history,
-            &["invoke c1 keep", "invoke c1 jot", "invoke c1 jot", crash, "restart c1", "invoke c1 jot"],
-        );
+        let actions = ["invoke c1 keep", "invoke c1 jot", "invoke c1 jot", crash, "restart c1", "invoke c1 jot"];
+        perform_all(&mut history, &actions);
         let direct = |event| Causes::default().direct(&history, event);
         assert_eq!(direct(5), [cause(last, Wrote), cause(4, Crashed)], "{crash}");
         assert_eq!(direct(6), [cause(last, Wrote), cause(5, Started)], "{crash}");

@@ -1,9 +1,9 @@
 //! FIFO channels keep their order despite jitter, loss, delays and crashes.
 
-use quorum_sim::{History, LabeledAction, Link, Micros};
+use quorum_sim::{Link, Micros};
 
-use super::{beat::Beat, fixed_latency, history_with, perform, received, run, times};
-use crate::{perform_all, run_to};
+use super::{fixed_latency, history_with, received, run, times};
+use crate::{perform_all, perform_at, run_to};
 
 /// Whether the numbers are consecutive, except where the connection was lost.
 fn in_order(received: &[Option<u32>]) -> bool {
@@ -37,18 +37,11 @@ fn a_loss_disconnects_both_sides_so_every_gap_is_reported() {
     }
 }
 
-/// At 25 ms, delays the first message on a channel by 50 ms, so it's due at 85 ms instead of 35 ms.
-fn with_a_late_head() -> History<Beat> {
-    let mut history = run_to(25_000, history_with(fixed_latency(15_000)));
-    let flight = history.run().flights().find(|flight| flight.name.to == "c2".parse().expect("a name"));
-    let name = flight.expect("in transit").name;
-    history.act(LabeledAction::Delay(name, 50_000)).expect("in transit");
-    history
-}
-
 #[test]
 fn messages_wait_behind_a_delayed_message() {
-    let mut history = run_to(84_999, with_a_late_head());
+    let mut history = history_with(fixed_latency(15_000));
+    // The first message is then due at 85 ms instead of 35 ms.
+    perform_at(&mut history, &[(25_000, "delay c1>c2 Beat#1 50ms")], 84_999);
     assert_eq!(received(&history, "c2", "c1"), []);
     run(&mut history, 85_000);
     assert_eq!(received(&history, "c2", "c1"), [1, 2, 3].map(Some));
@@ -58,11 +51,8 @@ fn messages_wait_behind_a_delayed_message() {
 
 #[test]
 fn a_crash_disconnects_the_peer_and_old_messages_do_not_reach_the_restarted_node() {
-    let mut history = run_to(45_000, history_with(fixed_latency(15_000)));
-    perform(&mut history, "crash c1");
-    run(&mut history, 50_000);
-    perform(&mut history, "restart c1");
-    run(&mut history, 110_000);
+    let mut history = history_with(fixed_latency(15_000));
+    perform_at(&mut history, &[(45_000, "crash c1"), (50_000, "restart c1")], 110_000);
     // c1 sent 1 and 2 before it crashed, and both arrive. Then come the disconnect, and 1 and 2 from after the restart.
     assert_eq!(received(&history, "c2", "c1"), [Some(1), Some(2), None, Some(1), Some(2)]);
     assert_eq!(times(&history, "disconnect c1>c2"), [60_000], "a disconnect has the same latency as a message");

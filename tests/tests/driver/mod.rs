@@ -14,7 +14,7 @@ use quorum_protocols::raft::Raft;
 use quorum_sim::{ClockRate, FlightName, History, LabeledAction, Link, Micros, Scenario, TICK_US};
 use quorum_tests::act;
 
-use crate::{perform, perform_all, run, run_to};
+use crate::{perform, perform_all, perform_at, run, run_to};
 
 /// A run in which every link has the same settings.
 fn history_with(link: Link) -> History<Beat> {
@@ -62,10 +62,7 @@ fn dropping_a_message_does_not_change_other_random_draws() {
     run(&mut original, 2_000_000);
     run(&mut with_drop, 500_000);
     let flights = with_drop.run().flights().map(|flight| flight.name);
-    let name = flights
-        .filter(|name| !name.to.is_client() && name.copy == 0)
-        .last()
-        .expect("some messages are always in transit");
+    let name = flights.filter(|name| !name.to.is_client() && name.copy == 0).last().expect("some are in transit");
     with_drop.act(LabeledAction::Drop(name)).expect("it is in transit");
     run(&mut with_drop, 2_000_000);
     // Only the events for this message and its copies differ.
@@ -96,15 +93,9 @@ fn every_link_and_every_copy_has_its_own_random_draws() {
 
 #[test]
 fn a_cut_only_loses_messages_that_are_due_on_that_link() {
-    let mut history = run_to(30_000, history_with(fixed_latency(15_000)));
-    perform(&mut history, "cut n1>n2");
-    run(&mut history, 36_000);
-    perform(&mut history, "heal n1>n2");
-    run(&mut history, 50_000);
-    perform(&mut history, "cut n1>n2");
-    run(&mut history, 52_000);
-    perform(&mut history, "heal n1>n2");
-    run(&mut history, 100_000);
+    let mut history = history_with(fixed_latency(15_000));
+    let actions = [(30_000, "cut n1>n2"), (36_000, "heal n1>n2"), (50_000, "cut n1>n2"), (52_000, "heal n1>n2")];
+    perform_at(&mut history, &actions, 100_000);
     // The first message was due at 35 ms, during the first cut. The second cut ended before the next was due at 55 ms.
     assert_eq!(received(&history, "n2", "n1"), [Some(2), Some(3), Some(4)]);
     assert_eq!(received(&history, "n1", "n2"), [1, 2, 3, 4].map(Some));
@@ -118,9 +109,7 @@ fn a_crash_loses_incoming_messages_and_timers_but_not_sent_messages() {
     let mut history = run_to(22_000, history_with(fixed_latency(15_000)));
     perform(&mut history, "crash n1");
     assert!(history.run().timers("n1".parse().expect("a name")).is_empty());
-    run(&mut history, 52_000);
-    perform(&mut history, "restart n1");
-    run(&mut history, 100_000);
+    perform_at(&mut history, &[(52_000, "restart n1")], 100_000);
     // n1 sent at 20 ms. After its restart, it counted from 1 again and sent at 72 and 92 ms.
     assert_eq!(received(&history, "n2", "n1"), [1, 1].map(Some));
     // The message due at 35 ms was lost. The one due at 55 ms was sent while n1 was down, but arrived later.
@@ -131,9 +120,8 @@ fn a_crash_loses_incoming_messages_and_timers_but_not_sent_messages() {
 
 #[test]
 fn a_paused_node_does_nothing_and_catches_up_when_it_resumes() {
-    let mut history = run_to(30_000, history_with(fixed_latency(15_000)));
-    perform(&mut history, "pause n1");
-    run(&mut history, 90_000);
+    let mut history = history_with(fixed_latency(15_000));
+    perform_at(&mut history, &[(30_000, "pause n1")], 90_000);
     assert_eq!(received(&history, "n1", "n2"), []);
     assert_eq!(times(&history, "fire n1 beat"), [20_000]);
     perform(&mut history, "resume n1");

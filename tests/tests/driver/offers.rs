@@ -13,8 +13,7 @@ use super::beat::Beat;
 
 /// A run on a network that loses, duplicates and reorders messages.
 fn faulty_run<P: LabProtocol>(seed: u64) -> History<P> {
-    let mut scenario = Scenario::of::<P>(seed);
-    scenario.clients = 2;
+    let mut scenario = Scenario { clients: 2, ..Scenario::of::<P>(seed) };
     scenario.network.default =
         Link { latency_us: 5_000, jitter_us: 30_000, loss_ppm: 100_000, duplication_ppm: 100_000 };
     History::new(scenario).expect("a good scenario")
@@ -32,21 +31,16 @@ fn moment<P: LabProtocol>(run: &Run<P>, at: Micros, act: &LabeledAction<P>) -> M
 /// Performs an offered action on a copy of the run, and checks that the result matches its availability.
 fn check_offer<P: LabProtocol>(run: &Run<P>, at: Micros, offer: &Offer<P>) {
     let mut copy = run.clone();
-    let before = (copy.chain(), copy.world_digest(), copy.clock_faults(), copy.now());
+    let state = |run: &Run<P>| (run.chain(), run.world_digest(), run.clock_faults(), run.now());
     let when = moment(run, at, &offer.action);
     let result = copy.perform(when, &offer.action, Origin::Manual, &mut Trace::default());
-    let faults = copy.clock_faults() - before.2;
+    let faults = copy.clock_faults() - run.clock_faults();
     match &offer.availability {
         Availability::Yes => assert_eq!((result, faults), (Ok(()), 0), "{}", offer.action),
         Availability::ClockFault => assert_eq!((result, faults), (Ok(()), 1), "{}", offer.action),
         Availability::No(why) => {
             assert_eq!(result.as_ref(), Err(why), "{}", offer.action);
-            assert_eq!(
-                (copy.chain(), copy.world_digest(), copy.clock_faults(), copy.now()),
-                before,
-                "{}",
-                offer.action
-            );
+            assert_eq!(state(&copy), state(run), "{}", offer.action);
         }
     }
 }
@@ -101,11 +95,7 @@ fn check<P: LabProtocol>(history: &History<P>) {
     }
     if let Some((due, next, _)) = run.next_due() {
         let offer = offers.iter().find(|offer| offer.action == next).unwrap_or_else(|| panic!("not offered: {next}"));
-        assert_eq!(
-            (&offer.availability, offer.due),
-            (&Availability::Yes, Some(due)),
-            "the next scheduled event is available"
-        );
+        assert_eq!((&offer.availability, offer.due), (&Availability::Yes, Some(due)), "the next event is available");
     }
     if let Some((due, step, _)) = run.next_due().filter(|(_, act, _)| act.is_step()) {
         let crash = |after| LabeledAction::CrashDuring { step: Box::new(step.clone()), after, keep: 0 };

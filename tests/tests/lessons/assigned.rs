@@ -1,7 +1,7 @@
 //! Games as assigned work: what a student's page gives away, what the grader finds out, and what the table says.
 
 use quorum_board::{
-    Game, Opening, Press, Screen, Session, Solution,
+    Opening, Press, Screen, Session, Solution,
     screen::{Advice, Saved, Task},
 };
 use quorum_lesson::{
@@ -13,26 +13,17 @@ use quorum_lesson::{
 use quorum_scene::{Assignment, Gradebook, GradedFile, Roster, i18n::say, with_titles};
 use serde_json::{Value, json};
 
-use super::{file, games::after, homework::board, lesson, source};
-
-const SET: &str = "problems-replicated-log";
-
-fn student(json: &str, name: &str) -> (HandIn, Game) {
-    let lesson = Lesson::parse(json).expect("a lesson");
-    let hand_in = HandIn { name: name.to_owned(), edition: lesson.edition(), ..HandIn::new(&lesson.id) };
-    let game = lesson.clone().with_seed(hand_in.seed_in(&lesson)).game().expect("a game");
-    (hand_in, game)
-}
-
-/// The first name whose first level in the set can be won, or can't.
-fn name_with(is_winnable: bool) -> String {
-    let has_par = |name: &String| student(&source(SET), name).1.steps[0].level().is_some_and(|it| it.par.is_some());
-    (0..).map(|number| format!("Student {number}")).find(|name| has_par(name) == is_winnable).expect("one")
-}
+use super::{
+    file,
+    games::after,
+    homework::{RAFT, board, student, student_with},
+    lesson, source,
+};
 
 fn graded(id: &str, name: &str, step: &str) -> Session {
     let saved = Saved { step: step.to_owned(), ..Saved::default() };
-    let opening = Opening::new(student(&student_copy(&source(id)), name).1, saved);
+    let copy = Lesson::parse(&student_copy(&source(id))).expect("a lesson");
+    let opening = Opening::new(student(&copy, name).1, saved);
     Session::open(board(&lesson(id)), Opening { is_graded: true, ..opening }).expect("it opens")
 }
 
@@ -44,8 +35,8 @@ fn verdict(screen: &Screen) -> impl PartialEq + std::fmt::Debug + use<> {
 #[test]
 fn the_page_treats_every_call_and_every_reason_alike() {
     let mut verdicts = Vec::new();
-    for name in [true, false].map(name_with) {
-        let mut session = graded(SET, &name, "two-winners");
+    for name in [true, false].map(|is_winnable| student_with(is_winnable).0.name) {
+        let mut session = graded(RAFT, &name, "two-winners");
         let start = session.screen();
         assert_eq!(after(&mut session, Press::Demonstrate), start, "the checker makes no move");
         let Task::Reason { options } = after(&mut session, Press::GiveUp).task else { panic!("no reasons") };
@@ -83,7 +74,7 @@ fn the_finale_shows_no_attack_on_a_level_that_the_student_has_not_won() {
 
 #[test]
 fn a_copy_for_students_does_not_say_which_levels_can_be_won() {
-    for id in [SET, "invent-paxos", "invent-two-phase-commit"] {
+    for id in [RAFT, "invent-paxos", "invent-two-phase-commit"] {
         let copy = student_copy(&source(id));
         let pars = Vec::from_iter(copy.split("\"par\": ").skip(1));
         assert!(pars.len() > 5 && pars.iter().all(|rest| rest.starts_with('0')) && !copy.contains("blocker"), "{id}");
@@ -92,7 +83,7 @@ fn a_copy_for_students_does_not_say_which_levels_can_be_won() {
 
 #[test]
 fn how_a_name_is_written_does_not_change_its_problems() {
-    let levels = |name: &str| student(&source(SET), name).1.steps;
+    let levels = |name: &str| student(&lesson(RAFT), name).1.steps;
     for name in ["cheat, carl", "CARL  CHEAT.", "Carl-Cheat", "CheatCarl"] {
         assert!(levels(name) == levels("Carl Cheat"), "{name}");
     }
@@ -120,13 +111,13 @@ fn call(answer: &str) -> StepWork {
 
 #[test]
 fn the_last_call_counts_until_the_level_is_won_and_the_table_has_the_feedback() {
-    let [(mut winner, game), (mut caller, impossible)] = [true, false].map(|it| student(&source(SET), &name_with(it)));
-    let (raft, step) = (board(&lesson(SET)), "two-winners");
+    let [(mut winner, game), (mut caller, impossible)] = [true, false].map(student_with);
+    let (raft, step) = (board(&lesson(RAFT)), "two-winners");
     let reasons = impossible.steps[0].level().expect("a level").reasons.iter();
     let (right, wrong): (Vec<_>, Vec<_>) = reasons.partition(|id| impossible.is_reason(raft, 0, id) == Ok(true));
     winner.add(step, call(wrong[0]));
     [right[0], wrong[0]].into_iter().for_each(|reason| caller.add(step, call(reason)));
-    let (csv, gradescope) = table(SET, &[winner.clone(), caller.clone()]);
+    let (csv, gradescope) = table(RAFT, &[winner.clone(), caller.clone()]);
     for expected in ["1. Two winners (replayed)", "can be won in", "the reason was wrong. A rule with “"] {
         assert!(csv.contains(expected), "{expected}: {csv}");
     }
@@ -137,18 +128,16 @@ fn the_last_call_counts_until_the_level_is_won_and_the_table_has_the_feedback() 
     [StepWork::of_moves(&moves), call(wrong[0])].into_iter().for_each(|work| winner.add(step, work));
     [call(right[0]), StepWork { hint: true, ..StepWork::default() }].into_iter().for_each(|it| caller.add(step, it));
     for hand_in in [&winner, &caller] {
-        assert_eq!(
-            quorum_dispatch::grade(&source(SET), &hand_in.write()).expect("a grade").steps[0],
-            StepGrade::Solved
-        );
+        let grade = quorum_dispatch::grade(&source(RAFT), &hand_in.write()).expect("a grade");
+        assert_eq!(grade.steps[0], StepGrade::Solved);
     }
-    assert!(table(SET, &[caller]).0.contains("\"1\",\"0\",\"1. Two winners\""), "a point, and a hint");
+    assert!(table(RAFT, &[caller]).0.contains("\"1\",\"0\",\"1. Two winners\""), "a point, and a hint");
 }
 
 #[test]
 fn calling_every_level_impossible_earns_nothing_and_identical_long_runs_are_pointed_out() {
     let (id, paxos) = ("invent-paxos", board(&lesson("invent-paxos")));
-    let [(mut ada, game), (mut bob, _), (mut cy, _)] = ["Ada", "Bob", "Cy"].map(|name| student(&source(id), name));
+    let [(mut ada, game), (mut bob, _), (mut cy, _)] = ["Ada", "Bob", "Cy"].map(|name| student(&lesson(id), name));
     let mut long = 0;
     for (index, step) in game.steps.iter().enumerate().filter(|(_, step)| step.level().is_some()) {
         cy.add(step.id(), call(StepWork::CALL));
@@ -167,7 +156,7 @@ fn canvas_gets_the_assignment_with_the_lessons_title() {
     let assignment = |title: &str| Assignment { title: title.to_owned(), hundredths: 1_000 };
     let roster =
         Roster { assignments: ["Quiz (101)", "Problems: Raft (102)"].map(assignment).into(), ..Roster::default() };
-    assert_eq!(roster.assignment_for(SET, "Problems: Raft"), Some(&roster.assignments[1]));
+    assert_eq!(roster.assignment_for(RAFT, "Problems: Raft"), Some(&roster.assignments[1]));
 }
 
 #[test]
@@ -204,7 +193,7 @@ fn edited(lesson: &Value, work: Work) -> Result<Value, String> {
 
 #[test]
 fn the_editor_gets_a_levels_par_and_its_repair_from_the_checker() {
-    let mut set: Value = source(SET).parse().expect("JSON");
+    let mut set: Value = source(RAFT).parse().expect("JSON");
     set["steps"].as_array_mut().expect("steps").truncate(1);
     set["steps"][0]["level"]
         .as_object_mut()

@@ -4,7 +4,7 @@ use quorum_checker::search_job::SearchResult;
 use quorum_kernel::Text;
 use quorum_lesson::author::{Answer, Choices, Goal, Predicate, Request, Work};
 use quorum_protocols::{Family, families::All};
-use quorum_scene::{Command, Reply, i18n::say};
+use quorum_scene::{Command, i18n::say};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
@@ -47,8 +47,7 @@ fn played(scenario: &Value, actions: &[(u64, &str)], end_us: u64) -> Work {
         lab.ask(Command::Act { label: (*label).to_owned() }).expect("it's possible");
     }
     lab.ask(Command::Advance { to_us: end_us }).expect("time passes");
-    let Ok(Reply::Recording(recording)) = lab.handle(Command::Save) else { panic!("it can be saved") };
-    Work::FromRun(recording)
+    Work::FromRun(lab.save())
 }
 
 pub(super) fn shop() -> Value {

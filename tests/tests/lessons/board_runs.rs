@@ -9,6 +9,7 @@ use quorum_board::{
 use quorum_kernel::digest;
 use quorum_lesson::{BoardRun, PreparedRun, Question};
 use quorum_scene::{Command, i18n::say};
+use quorum_tests::Ask;
 use serde_json::json;
 
 use super::{file, games::game, lesson};
@@ -23,11 +24,8 @@ fn prepared(id: &str) -> BoardRun {
 
 fn frame(run: &BoardRun) -> Frame {
     let (game, board) = game(&run.lesson);
-    game.sandbox(board, &run.position())
-        .unwrap_or_else(|fault| panic!("{}: {fault:?}", run.name))
-        .frames
-        .pop()
-        .expect("a frame")
+    let mut sandbox = game.sandbox(board, &run.position()).unwrap_or_else(|fault| panic!("{}: {fault:?}", run.name));
+    sandbox.frames.pop().expect("a frame")
 }
 
 fn at_end(run: &BoardRun) -> Frame {
@@ -150,32 +148,21 @@ fn a_broken_run_gets_an_error_and_an_odd_one_is_repaired() {
 fn a_run_goes_on_with_the_clock_from_the_same_position() {
     for PreparedRun { id, run, .. } in all() {
         let (game, board) = game(&run.lesson);
-        let verbs = Verb::ALL
-            .iter()
-            .filter(|(verb, _)| ![Verb::Request, Verb::Wait].contains(verb))
-            .map(|(_, word)| (*word).to_owned())
-            .chain(run.verbs.clone())
-            .collect();
+        let more = Verb::ALL.iter().filter(|(verb, _)| ![Verb::Request, Verb::Wait].contains(verb));
+        let verbs = more.map(|(_, word)| (*word).to_owned()).chain(run.verbs.clone()).collect();
         let mut run = BoardRun { at: run.moves.len(), verbs, ..run };
         for turn in 0..25 {
             let recording = run.recording(&lesson(&run.lesson), &game, game.script(board, &run.position()).expect(&id));
             let json = serde_json::to_string(&recording).expect("plain data");
-            let opened = quorum_tests::engine().handle(Command::OpenRecording { json, lesson: None });
-            let scene = opened.expect(&id).into_scene().expect("a scene");
-            assert_eq!(
-                (scene.departure.as_ref().map(say), scene.clock.event),
-                (None, recording.events),
-                "{id}: {:?}",
-                run.moves
-            );
+            let scene = quorum_tests::engine().ask(Command::OpenRecording { json, lesson: None }).expect(&id);
+            let replayed = (scene.departure.as_ref().map(say), scene.clock.event);
+            assert_eq!(replayed, (None, recording.events), "{id}: {:?}", run.moves);
 
             let Frame { letters, moves, .. } = frame(&run);
             let is_waiting =
                 |letter: &Letter| scene.flights.iter().any(|it| (it.from, it.to) == (letter.from, letter.to));
-            assert!(
-                letters.iter().all(|letter| is_waiting(letter) || letter.from.is_client() || letter.to.is_client()),
-                "{id}"
-            );
+            let mut among_servers = letters.iter().filter(|letter| !letter.from.is_client() && !letter.to.is_client());
+            assert!(among_servers.all(is_waiting), "{id}");
             let possible = Vec::from_iter(moves.into_iter().filter(|offer| offer.is_possible));
             run.play(possible[digest(&(&id, turn)) as usize % possible.len()].label.clone());
         }

@@ -1,7 +1,7 @@
 //! A step that's made from a run passes the check and repeats that run.
 
 use quorum_dispatch::{capture, check_json};
-use quorum_scene::{Command, LessonSource, Reply};
+use quorum_scene::{Command, LessonSource};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
@@ -13,8 +13,7 @@ fn repeat(scenario: Value, commands: impl IntoIterator<Item = Command>) -> Value
     for command in commands {
         original = lab.ask(command).expect("it's possible");
     }
-    let Ok(Reply::Recording(recording)) = lab.handle(Command::Save) else { panic!("it can be saved") };
-    let captured = capture(&recording).expect("it makes a step");
+    let captured = capture(&lab.save()).expect("it makes a step");
     assert_eq!(check_json(&captured.lesson), [], "{}", captured.lesson);
     let step: Value = captured.json.parse().expect("JSON");
     lab.ask(Command::OpenLesson(LessonSource::new("my-lesson", captured.lesson))).expect("it opens");
@@ -43,8 +42,6 @@ fn a_run_that_breaks_a_property_becomes_a_break_step() {
     let cuts = ["cut n1|n3", "cut n1|n4", "cut n2|n3", "cut n2|n4"].map(act);
     let scenario = json!({"protocol": "raft", "servers": 4, "mutant": "counts-half", "seed": "7"});
     let step = repeat(scenario, cuts.into_iter().chain([Command::Advance { to_us: 1_000_000 }]));
-    assert_eq!(
-        (&step["break"]["property"], &step["break"]["budget"]),
-        (&json!("election-safety"), &json!({"cuts": 4}))
-    );
+    assert_eq!(step["break"]["property"], "election-safety");
+    assert_eq!(step["break"]["budget"], json!({"cuts": 4}));
 }

@@ -34,10 +34,8 @@ fn digest_of_runs(folder: &str) -> u64 {
 /// The digest of each step's task, by the step's ID.
 fn tasks(folder: &str) -> BTreeMap<String, Option<u32>> {
     let json = file(&format!("{folder}/lesson.json"));
-    (0..)
-        .zip(lesson(folder).steps)
-        .map(|(index, step)| (step.id().to_owned(), task_digest(&json, index, None)))
-        .collect()
+    let steps = (0..).zip(lesson(folder).steps);
+    steps.map(|(index, step)| (step.id().to_owned(), task_digest(&json, index, None))).collect()
 }
 
 /// If a digest changes, play that edition and read its text again.
@@ -49,10 +47,8 @@ fn the_runs_of_earlier_editions_stay_the_same() {
         for folder in (1..lesson(id).edition()).map(|edition| edition_folder(id, edition)) {
             writeln!(digests, "{folder} {:016x}", digest_of_runs(&folder)).expect("a string");
             for (step, task) in tasks(&folder) {
-                assert!(
-                    current.get(&step).is_none_or(|now| *now == task),
-                    "{id}: {step} has another task. Give it a new ID"
-                );
+                let is_same = current.get(&step).is_none_or(|now| *now == task);
+                assert!(is_same, "{id}: {step} has another task. Give it a new ID");
             }
         }
     }

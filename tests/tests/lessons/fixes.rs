@@ -91,13 +91,9 @@ fn length_does_not_give_the_right_fix_away() {
             let prose = Prose::parse(&file(&format!("{}/{text}", step.lesson))).expect("a valid text");
             let question = prose.section(&step.id).and_then(|section| section.question.as_ref()).expect("a question");
             let length = |fix: &&FixChoice| plain(&question.choice(&fix.id).expect("an answer").text).chars().count();
-            let picks =
-                [("longest", step.fixes.iter().max_by_key(length)), ("shortest", step.fixes.iter().min_by_key(length))];
-            picks
-                .into_iter()
-                .filter(|(_, fix)| fix.is_some_and(|fix| fix.holds))
-                .map(|(rule, _)| rule.to_owned())
-                .collect()
+            let longest = step.fixes.iter().max_by_key(length).filter(|fix| fix.holds).map(|_| "longest");
+            let shortest = step.fixes.iter().min_by_key(length).filter(|fix| fix.holds).map(|_| "shortest");
+            longest.into_iter().chain(shortest).map(str::to_owned).collect()
         });
     }
 }

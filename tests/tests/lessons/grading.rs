@@ -146,7 +146,7 @@ fn every_solution_on_the_site_earns_its_point() {
         for (index, step) in (0..).zip(&lesson.steps) {
             lab.ask(Command::Step { index }).and_then(|_| lab.ask(Command::Solve)).expect("it can be solved");
             assert_eq!(attempt(&mut lab), None, "a run that was only shown can't be handed in");
-            let Ok(Reply::Recording(run)) = lab.handle(Command::Save) else { panic!("it can be saved") };
+            let run = lab.save();
             if step.is_replayed() {
                 hand_in.add(step.id(), StepWork { run: run.parse().ok(), ..StepWork::default() });
             }

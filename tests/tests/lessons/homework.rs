@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::{curriculum, file, games::after, lesson};
 
-const RAFT: &str = "problems-replicated-log";
+pub const RAFT: &str = "problems-replicated-log";
 
 fn sets() -> Vec<Lesson> {
     let games = curriculum().invent.iter().map(|id| lesson(id)).collect::<Vec<_>>();
@@ -25,10 +25,14 @@ pub fn board(set: &Lesson) -> AnyBoard {
     quorum_protocols::boards().into_iter().find(|board| board.id == set.scenario.protocol).expect("a board")
 }
 
-fn student(set: &Lesson, number: u32) -> (HandIn, Game) {
-    let hand_in = HandIn { name: format!("Student {number}"), edition: set.edition(), ..HandIn::new(&set.id) };
+pub fn student(set: &Lesson, name: &str) -> (HandIn, Game) {
+    let hand_in = HandIn { name: name.to_owned(), edition: set.edition(), ..HandIn::new(&set.id) };
     let game = set.clone().with_seed(hand_in.seed_in(set)).game().expect("a game");
     (hand_in, game)
+}
+
+fn students(set: &Lesson) -> impl Iterator<Item = (HandIn, Game)> {
+    (0..).map(|number| student(set, &format!("Student {number}")))
 }
 
 fn level(game: &Game, index: usize) -> &Level {
@@ -36,17 +40,12 @@ fn level(game: &Game, index: usize) -> &Level {
 }
 
 /// The first student whose first level can be won, or can't.
-fn student_with(is_winnable: bool) -> (HandIn, Game) {
-    let set = lesson(RAFT);
-    (0..)
-        .map(|number| student(&set, number))
-        .find(|(_, game)| level(game, 0).par.is_some() == is_winnable)
-        .expect("one")
+pub fn student_with(is_winnable: bool) -> (HandIn, Game) {
+    students(&lesson(RAFT)).find(|(_, game)| level(game, 0).par.is_some() == is_winnable).expect("one")
 }
 
 fn open(set: &Lesson, game: Game, saved: Saved) -> Session {
-    let opening = Opening::new(game, saved);
-    Session::open(board(set), opening).expect("it opens")
+    Session::open(board(set), Opening::new(game, saved)).expect("it opens")
 }
 
 /// Presses the button that `choose` picks from the turn and the number of buttons, until none is left.
@@ -66,7 +65,7 @@ fn is_won_by(arena: &dyn Arena, choose: fn(usize, usize) -> usize) -> bool {
 fn for_a_thousand_students(mut test: impl FnMut(&str, &Level, &dyn Arena)) {
     for set in sets() {
         let mut seen = BTreeSet::new();
-        for (_, game) in (0..1_000).map(|number| student(&set, number)) {
+        for (_, game) in students(&set).take(1_000) {
             for index in 0..game.steps.len() {
                 let own = level(&game, index);
                 let name = format!("{} {} {:?} {:?}", set.id, own.id, own.rules, own.start);
@@ -104,12 +103,8 @@ fn random_play_wins_under_two_percent_of_each_level() {
 #[test]
 fn in_a_class_of_30_under_a_tenth_share_all_levels_with_somebody() {
     for set in sets() {
-        let levels = |number| student(&set, number).1.steps;
-        let students = Vec::from_iter((0..600).map(levels));
-        let sharing_in = |class: &[Vec<BoardStep>]| {
-            class.iter().filter(|own| class.iter().filter(|other| other == own).count() > 1).count()
-        };
-        let sharing: usize = students.chunks(30).map(sharing_in).sum();
+        let students = Vec::from_iter(students(&set).take(600).map(|(_, game)| game.steps));
+        let sharing = super::problems::sharing_in_classes(&students);
         assert!(10 * sharing < students.len(), "{}: {sharing}", set.id);
     }
 }

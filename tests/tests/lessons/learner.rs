@@ -100,11 +100,8 @@ fn the_lessons_own_moves_do_not_use_the_budget() {
     assert_eq!(budget_status(&learner.act("cut n2|n3")).0, ["cuts 1/4"]);
     let before = learner.ask(Command::Seek { event: 0 });
     assert_eq!(budget_status(&before).0, ["cuts 0/4"]);
-    assert_eq!(
-        budget_status(&learner.act("cut n1|n2")).0,
-        ["cuts 1/4"],
-        "also on a branch that forks before the step's start"
-    );
+    let forked = learner.act("cut n1|n2");
+    assert_eq!(budget_status(&forked).0, ["cuts 1/4"], "also on a branch that forks before the step's start");
     assert_eq!(budget_status(&learner.ask(Command::Retry)).0, ["cuts 0/4"]);
 }
 
@@ -114,8 +111,7 @@ fn a_saved_run_keeps_its_used_budget() {
     let step = with(two_leaders(), "start", start);
     let (mut learner, _) = Learner::at(step.clone());
     learner.act("cut n2|n3");
-    let saved = learner.0.handle(Command::Save).expect("saved");
-    let quorum_scene::Reply::Recording(json) = saved else { panic!("a recording") };
+    let json = learner.0.save();
     let source = LessonSource::new("one", one_step_lesson(step));
     let scene = quorum_tests::engine().ask(Command::OpenRecording { json, lesson: Some(source) }).expect("it replays");
     assert_eq!(budget_status(&scene).0, ["cuts 1/4"]);
@@ -245,13 +241,7 @@ fn a_right_prediction_and_a_quiz_are_graded_by_the_first_answer() {
 #[test]
 fn a_reopened_step_stays_done_but_can_be_tried_again() {
     let guess = &guess()["predict"];
-    let mut reach = guess.clone();
-    reach["id"] = "r".into();
-    reach["until"] = json!({"down": {"node": "n1"}});
-    reach["solution"] = guess["moves"].clone();
-    for unknown in ["answers", "moves"] {
-        reach.as_object_mut().expect("an object").remove(unknown);
-    }
+    let reach = json!({"id": "r", "start": [], "until": {"down": {"node": "n1"}}, "solution": guess["moves"]});
     let quiz = json!({"id": "q", "answers": ["a", "b"], "right": "b"});
     let mut of_three: Value = serde_json::from_str(&one_step_lesson(json!({"predict": guess}))).expect("JSON");
     of_three["steps"] = json!([{"predict": guess}, {"reach": reach}, {"quiz": quiz}]);

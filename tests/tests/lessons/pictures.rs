@@ -216,7 +216,7 @@ fn a_voter_only_names_a_later_term_that_was_the_reason_for_its_vote() {
     };
     assert!(statuses(&win("editions/3/raft-replication", "perfect-timing").1).contains(&"voted for n2".to_owned()));
     let (mut engine, scene) = win("raft-figure-8", "four-copies");
-    let recap = scene.lesson.and_then(|lesson| lesson.puzzle).expect("it's a puzzle").recap;
+    let recap = traces::puzzle(scene).recap;
     let elected = engine.ask(Command::Recall { event: Some(recap[3].event) }).expect("it's in the recap");
     assert!(statuses(&elected).contains(&"voted n5: term 3 beats 2".to_owned()), "{:?}", statuses(&elected));
 }
@@ -264,10 +264,7 @@ fn every_win_has_a_short_recap_with_a_move_in_it() {
         let puzzles = lesson.steps.iter().filter(|step| step.frame.puzzle.is_some() && !lesson.has_student_seeds());
         for step in puzzles {
             let (_, scene) = win(id, step.id());
-            let (lengths, puzzle) = (
-                scene.clock.event.min(3) as usize..=5,
-                scene.lesson.and_then(|lesson| lesson.puzzle).expect("it's a puzzle"),
-            );
+            let (lengths, puzzle) = (scene.clock.event.min(3) as usize..=5, traces::puzzle(scene));
             let (place, recap) = (format!("{id}, {}", step.id()), puzzle.recap);
             assert_eq!(puzzle.outcome, PuzzleOutcome::Won, "{place}");
             assert!(recap.iter().flat_map(|event| &event.headline).all(|text| known(text).is_some()), "{place}");
@@ -281,7 +278,7 @@ fn every_win_has_a_short_recap_with_a_move_in_it() {
 
 #[test]
 fn a_recap_has_the_damage_that_follows_the_win() {
-    let puzzle = win("raft-figure-8", "four-copies").1.lesson.and_then(|lesson| lesson.puzzle).expect("it's a puzzle");
+    let puzzle = traces::puzzle(win("raft-figure-8", "four-copies").1);
     let told: Vec<String> = puzzle.recap.iter().flat_map(|event| &event.headline).map(say).collect();
     assert_eq!(told[3..], ["n5 becomes leader of term 6", "n2 deletes its entries from index 2 onward"]);
 }

@@ -5,19 +5,19 @@ use std::collections::BTreeSet;
 use quorum_dispatch::{check, grade};
 use quorum_lesson::{HandIn, Lesson, Move, Step, StepGrade, StepTask, prose::Prose, student_copy};
 use quorum_play::{AnyProtocol, BoundLesson, BoundStep, Task, play};
-use quorum_protocols::visit;
 use serde_json::{Value, json};
 
 use super::{
-    check_error, curriculum, file, lesson, one_step_lesson, text_claims::Describe, text_problems, two_leaders, with,
+    check_error, curriculum, file, lesson, one_step_lesson, text_claims::bind, text_problems, two_leaders, with,
 };
 
-fn hand_in(id: &str, name: &str) -> HandIn {
-    HandIn { name: name.to_owned(), ..HandIn::new(id) }
+/// The problems that a student gets.
+fn problems_of(set: &Lesson, student: usize) -> Lesson {
+    set.clone().with_seed(HandIn { name: format!("Student {student}"), ..HandIn::new(&set.id) }.seed_in(set))
 }
 
 /// `homework.rs` tests those on the board.
-fn problem_sets() -> Vec<Lesson> {
+pub fn problem_sets() -> Vec<Lesson> {
     Vec::from_iter(curriculum().lessons().map(lesson).filter(|set| set.has_variations() && !set.is_game()))
 }
 
@@ -27,11 +27,10 @@ fn each_unit_has_a_problem_set() {
     assert_eq!(sets, Vec::from_iter(curriculum().units.iter().map(|unit| format!("problems-{}", unit.id))));
 }
 
-fn check_students(count: u32) {
+fn check_students(count: usize) {
     for set in problem_sets() {
         for student in 0..count {
-            let seed = hand_in(&set.id, &format!("Student {student}")).seed_in(&set);
-            assert_eq!(check(&set.clone().with_seed(seed)), Ok(()), "{}, student {student}", set.id);
+            assert_eq!(check(&problems_of(&set, student)), Ok(()), "{}, student {student}", set.id);
         }
     }
 }
@@ -50,10 +49,8 @@ fn the_problems_of_a_thousand_students_can_be_solved() {
 #[test]
 fn students_get_different_problems() {
     let set = lesson("problems-time");
-    let starts = |student: u32| {
-        let own = set.clone().with_seed(hand_in(&set.id, &format!("Student {student}")).seed_in(&set));
-        Vec::from_iter(own.steps.iter().map(|step| format!("{:?}", step.frame.start)))
-    };
+    let start = |step: &Step| format!("{:?}", step.frame.start);
+    let starts = |student| Vec::from_iter(problems_of(&set, student).steps.iter().map(start));
     assert_eq!(BTreeSet::from_iter((0..30).map(starts)).len(), 30);
 }
 
@@ -68,20 +65,22 @@ fn essence(step: &Step) -> String {
     format!("{} {bug:?} {:?} {script:?}", step.id(), step.frame.start.as_deref().map(actions))
 }
 
+/// How many students have the same problems as somebody else in their class of 30.
+pub fn sharing_in_classes<T: PartialEq>(students: &[T]) -> usize {
+    let shares = |class: &[T], own: &T| class.iter().filter(|other| *other == own).count() > 1;
+    students.chunks(30).map(|class| class.iter().filter(|own| shares(class, own)).count()).sum()
+}
+
 #[test]
 fn in_a_class_of_30_under_a_tenth_share_both_puzzles_with_somebody() {
     const CLASSES: usize = 20;
     for set in problem_sets() {
         let puzzles = |student: usize| {
-            let own = set.clone().with_seed(hand_in(&set.id, &format!("Student {student}")).seed_in(&set));
-            Vec::from_iter(own.steps.iter().filter(|step| step.is_graded()).map(essence))
+            Vec::from_iter(problems_of(&set, student).steps.iter().filter(|step| step.is_graded()).map(essence))
         };
         let students = Vec::from_iter((0..30 * CLASSES).map(puzzles));
         assert_eq!(students[0].len(), 2, "{}", set.id);
-        let sharing_in = |class: &[Vec<String>]| {
-            class.iter().filter(|own| class.iter().filter(|other| other == own).count() > 1).count()
-        };
-        let sharing: usize = students.chunks(30).map(sharing_in).sum();
+        let sharing = sharing_in_classes(&students);
         println!("{}: {sharing} of {} students", set.id, students.len());
         assert!(10 * sharing < students.len(), "{}: {sharing} of {} students", set.id, students.len());
     }
@@ -156,7 +155,6 @@ fn each_bug_in_a_quiz_is_right_for_some_student() {
 #[test]
 fn each_puzzle_needs_a_chosen_move_and_breaks_a_stake() {
     for set in problem_sets() {
-        let protocol = visit(&set.scenario.protocol, Describe).expect("it's registered");
         let puzzles = tasks(&set).into_iter().filter(|(_, own, index)| own.steps[*index].is_graded());
         for (number, (_, own, index)) in puzzles.enumerate() {
             let (source, name) = (&own.steps[index], format!("{}: {}", set.id, essence(&own.steps[index])));
@@ -166,7 +164,8 @@ fn each_puzzle_needs_a_chosen_move_and_breaks_a_stake() {
             // A wrong merge does its harm without a fault, so the learner chooses a device and a request.
             assert!(has_fault || set.id == "problems-eventual", "{name}");
 
-            let step = &BoundLesson::new(protocol.clone(), own.clone()).expect("it's valid").steps[index];
+            let BoundLesson { protocol, steps, .. } = bind(own.clone()).expect("it's valid");
+            let step = &steps[index];
             let mut history = protocol.start(&step.scenario).expect("it starts");
             let mut breaks_stake = |moves| {
                 play(moves, &mut history).expect("the check has played it");
@@ -184,13 +183,10 @@ fn each_puzzle_needs_a_chosen_move_and_breaks_a_stake() {
 fn pressing_every_button_wins_no_second_puzzle() {
     let mut won = Vec::new();
     for set in problem_sets() {
-        let protocol = visit(&set.scenario.protocol, Describe).expect("it's registered");
         let second = set.steps.iter().rposition(Step::is_graded).expect("it has puzzles");
         for (seed, own, _) in tasks(&set).into_iter().filter(|(_, _, index)| *index == second) {
-            let bound = BoundLesson::new(protocol.clone(), own).expect("it's valid");
-            won.extend(
-                bound.steps[second].is_won_by_every_button(&protocol).then(|| format!("{}, seed {seed}", set.id)),
-            );
+            let BoundLesson { protocol, steps, .. } = bind(own).expect("it's valid");
+            won.extend(steps[second].is_won_by_every_button(&protocol).then(|| format!("{}, seed {seed}", set.id)));
         }
     }
     assert_eq!(won, [""; 0]);
@@ -205,9 +201,8 @@ fn a_puzzle_that_any_move_wins_is_not_a_good_one() {
         let network = json!({"default": {"latency-us": 10_000, "jitter-us": 0}});
         let scenario = json!({"protocol": "rpc", "servers": 1, "clients": 1, "seed": "1", "mutant": "forgets-calls", "network": network});
         let json = json!({"format": 1, "id": "a", "minutes": 1, "scenario": scenario, "steps": [{"break": step}]});
-        let protocol = visit("rpc", Describe).expect("it's registered");
-        let bound = BoundLesson::new(protocol.clone(), Lesson::parse(&json.to_string()).expect("it's valid"));
-        [25, 101].map(|percent| bound.as_ref().expect("it's valid").steps[0].is_good_puzzle(&protocol, percent))
+        let bound = bind(Lesson::parse(&json.to_string()).expect("it's valid")).expect("it's valid");
+        [25, 101].map(|percent| bound.steps[0].is_good_puzzle(&bound.protocol, percent))
     };
     let (drop, wait) = (json!({"act": "drop n1>c1 Reply#1"}), json!({"run-for-ms": 150}));
     assert_eq!(is_good(json!(["drop"]), json!({"drops": 1}), json!([drop, wait])), [false, true]);
@@ -255,14 +250,13 @@ fn the_copy_for_students_has_no_solution_of_any_variation() {
 fn no_solution_depends_on_time_in_which_nothing_happens() {
     let mut failed = BTreeSet::new();
     for set in problem_sets() {
-        let (protocol, mut seen) =
-            (|| visit(&set.scenario.protocol, Describe).expect("it's registered"), BTreeSet::new());
+        let mut seen = BTreeSet::new();
         for own in (0..200).map(|seed| set.clone().with_seed(seed)) {
-            let bound = BoundLesson::new(protocol(), own.clone()).expect("it's valid");
-            for (step, bound) in own.steps.iter().zip(&bound.steps) {
+            let BoundLesson { protocol, steps, .. } = bind(own.clone()).expect("it's valid");
+            for (step, bound) in own.steps.iter().zip(&steps) {
                 let StepTask::Break { solution, .. } = &step.ask else { continue };
                 let name = format!("{} {:?} {solution:?}", set.id, step.frame.start);
-                if seen.insert(name.clone()) && !is_won_without_idling(&protocol(), bound) {
+                if seen.insert(name.clone()) && !is_won_without_idling(&protocol, bound) {
                     failed.insert(name);
                 }
             }

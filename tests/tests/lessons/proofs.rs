@@ -29,12 +29,8 @@ impl Dice {
 }
 
 fn games_on(board: AnyBoard) -> Vec<Game> {
-    curriculum()
-        .lessons()
-        .map(lesson)
-        .filter(|it| it.scenario.protocol == board.id)
-        .filter_map(|it| it.game())
-        .collect()
+    let game_on_board = |it: quorum_lesson::Lesson| if it.scenario.protocol == board.id { it.game() } else { None };
+    curriculum().lessons().map(lesson).filter_map(game_on_board).collect()
 }
 
 fn buttons(arena: &dyn Arena, moves: &[String]) -> Vec<String> {
@@ -62,14 +58,11 @@ fn generated(game: &Game, board: AnyBoard, dice: &mut Dice) -> Option<(Level, Bo
     let index = dice.below(game.steps.len());
     let mut level = game.steps[index].level()?.clone();
     let levels = || game.steps.iter().filter_map(BoardStep::level);
-    let misses = levels()
-        .flat_map(|it| &it.misses)
-        .map(|miss| Milestone { when: Some(miss.when.clone()), ..Milestone::default() });
+    let conditions = levels().flat_map(|it| &it.misses).map(|miss| Some(miss.when.clone()));
+    let misses = conditions.map(|when| Milestone { when, ..Milestone::default() });
     let goals: Vec<_> = levels().flat_map(|it| it.goal.clone()).chain(misses).collect();
-    let any_verb = Verb::ALL
-        .map(|(_, word)| word.to_owned())
-        .into_iter()
-        .filter(|word| !["request", "set-back"].contains(&&**word));
+    let words = Verb::ALL.into_iter().map(|(_, word)| word);
+    let any_verb = words.filter(|word| !["request", "set-back"].contains(word)).map(str::to_owned);
     let verbs: Vec<_> = levels().flat_map(|it| it.verbs.keys().cloned()).chain(any_verb).collect();
     (level.goal, level.misses) = (Vec::new(), Vec::new());
     if level.twin.is_empty() {
@@ -77,13 +70,8 @@ fn generated(game: &Game, board: AnyBoard, dice: &mut Dice) -> Option<(Level, Bo
         level.start.extend(more);
     }
     level.verbs.retain(|_, _| dice.below(3) > 0);
-    let always = ["deliver", "drop"].map(str::to_owned);
-    for verb in [dice.pick(&verbs), dice.pick(&verbs), dice.pick(&["timeout", "timeout c1"]).to_owned()]
-        .into_iter()
-        .chain(always)
-    {
-        level.verbs.insert(verb, None);
-    }
+    let picked = [dice.pick(&verbs), dice.pick(&verbs), dice.pick(&["timeout", "timeout c1"]).to_owned()];
+    level.verbs.extend(picked.into_iter().chain(["deliver", "drop"].map(str::to_owned)).map(|verb| (verb, None)));
     level.verbs.values_mut().for_each(|budget| *budget = Some(1 + dice.below(2) as u8));
     let moves = walk(&*open(game, board, index, &level)?, 4, dice);
     let mut fallback = None;

@@ -98,20 +98,13 @@ impl Visitor for Configurations {
     }
 }
 
-fn rust_files(folder: &std::path::Path) -> Vec<String> {
-    let paths = std::fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path());
-    let read = |path: std::path::PathBuf| {
-        if path.is_dir() { rust_files(&path) } else { vec![std::fs::read_to_string(path).expect("a text file")] }
-    };
-    paths.flat_map(read).collect()
-}
-
 /// The page finds a variant's flags in its source code. The compiled variant is the judge.
 #[test]
 fn the_code_view_never_dims_a_flag_that_is_on() {
     for id in IDS {
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-        let sources = rust_files(&quorum_families::folder(&root, family_of(id).expect(id)).join("src"));
+        let paths = crate::files_in(&quorum_families::folder(&root, family_of(id).expect(id)).join("src"));
+        let sources = Vec::from_iter(paths.iter().map(|path| std::fs::read_to_string(path).expect("a text file")));
         for (variant, config) in visit(id, Configurations).expect(id) {
             let off = flags_off(sources.iter().map(String::as_str), variant.as_slice());
             for flag in &off {

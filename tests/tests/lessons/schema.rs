@@ -1,12 +1,12 @@
 //! The JSON schema that editors use to complete and validate lessons matches the code.
 
-use std::{fs, sync::LazyLock};
+use std::sync::LazyLock;
 
 use jsonschema::Validator;
 use quorum_dispatch::schema::{predicates, schema};
 use serde_json::{Value, json};
 
-use super::{authoring_guide, blocks, curriculum, file, folder, one_step_lesson, two_leaders, with};
+use super::{assert_current, authoring_guide, blocks, curriculum, file, one_step_lesson, two_leaders, with};
 
 static VALIDATOR: LazyLock<Validator> =
     LazyLock::new(|| jsonschema::validator_for(&schema()).unwrap_or_else(|error| panic!("{error}")));
@@ -20,11 +20,7 @@ fn faults(lesson: &str) -> Vec<String> {
 /// To regenerate the file, set `UPDATE_GOLDENFILES=1` or run `quorum lesson schema`.
 #[test]
 fn the_committed_schema_is_current() {
-    let current = serde_json::to_string_pretty(&schema()).expect("it is JSON") + "\n";
-    if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
-        fs::write(folder().join("lesson.schema.json"), &current).expect("it can be written");
-    }
-    assert!(file("lesson.schema.json") == current, "regenerate it: quorum lesson schema > lessons/lesson.schema.json");
+    assert_current("lesson.schema.json", &(serde_json::to_string_pretty(&schema()).expect("it is JSON") + "\n"));
 }
 
 #[test]

@@ -28,21 +28,16 @@ fn a_newer_format_is_reported_even_if_it_has_unknown_fields() {
 fn a_missing_start_is_reported() {
     let cluster = with(watch(), "cluster", json!({"servers": 3}));
     assert!(check_error(cluster).starts_with("steps[0].watch.cluster: the step needs a “start”"));
-    let break_it = with(two_leaders(), "start", Value::Null);
-    assert!(
-        check_error(with(break_it, "cluster", Value::Null))
-            .starts_with("steps[0].break.start: a step with a budget needs a “start”")
-    );
+    let break_it = with(with(two_leaders(), "start", Value::Null), "cluster", Value::Null);
+    assert!(check_error(break_it).starts_with("steps[0].break.start: a step with a budget needs a “start”"));
 }
 
 #[test]
 fn an_invalid_cluster_is_reported_with_its_location() {
-    let step = with(with(watch(), "start", json!([])), "cluster", json!({"servers": 99}));
-    assert_eq!(check_error(step), "steps[0].watch.cluster: this protocol allows 1 to 9 servers");
-    let step = with(with(watch(), "start", json!([])), "cluster", json!({"seed": -7}));
-    assert!(check_error(step).contains("expected a seed"));
-    let step = with(with(watch(), "start", json!([])), "cluster", json!({"seed": "x"}));
-    assert!(check_error(step).contains("is not a seed"));
+    let error = |cluster| check_error(with(with(watch(), "start", json!([])), "cluster", cluster));
+    assert_eq!(error(json!({"servers": 99})), "steps[0].watch.cluster: this protocol allows 1 to 9 servers");
+    assert!(error(json!({"seed": -7})).contains("expected a seed"));
+    assert!(error(json!({"seed": "x"})).contains("is not a seed"));
 }
 
 #[test]
@@ -102,10 +97,7 @@ fn a_note_needs_a_valid_trigger_and_anchor() {
 
 #[test]
 fn sizes_and_nesting_are_limited() {
-    let mut deep = json!({"leader": {}});
-    for _ in 0..20 {
-        deep = json!({"not": deep});
-    }
+    let deep = (0..20).fold(json!({"leader": {}}), |inner, _| json!({"not": inner}));
     for (field, value, expected) in [
         ("until", deep, "until: the condition is nested more than 16 levels deep"),
         ("until", json!({"any": vec![json!({"leader": {}}); 300]}), "until: the condition has "),

@@ -133,10 +133,8 @@ fn the_table_of_lessons_by_unit_is_current() {
 fn the_index_of_systems_is_current() {
     for words in &LANGUAGES {
         use_language(words.code);
-        let sections = protocols()
-            .iter()
-            .map(|view| visit(&view.id, Section(view, words)).expect("it's registered"))
-            .collect::<String>();
+        let section = |view: &ProtocolView| visit(&view.id, Section(view, words)).expect("it's registered");
+        let sections: String = protocols().iter().map(section).collect();
         let products = PRODUCTS.iter().map(|(product, id)| ((*product).to_owned(), link(id, words.code)));
         let text = format!("{}{sections}\n## {}\n{}", words.top, words.products[0], table(words.products[1], products));
         assert_current(&teaching(words.file), &text);
@@ -177,12 +175,8 @@ impl Visitor for Section<'_> {
         let variants =
             P::MUTANTS.iter().zip(&view.mutants).map(|(mutant, (_, about))| (say(about), name(mutant.breaks)));
         let tables = table(words.guarantees, guarantees) + &table(words.variants, variants);
-        format!(
-            "\n## {}\n{tables}{}{}",
-            say(&view.title),
-            endurance(ProtocolInfo::of::<P>(), words),
-            links(P::ID, words)
-        )
+        let endurance = endurance(ProtocolInfo::of::<P>(), words);
+        format!("\n## {}\n{tables}{endurance}{}", say(&view.title), links(P::ID, words))
     }
 }
 
@@ -238,8 +232,6 @@ fn links(protocol: &str, words: &Words) -> String {
         }
     }
     let lists = words.lists.iter().zip([lessons, incidents, sources.into_values().collect()]);
-    lists
-        .filter(|(_, items)| !items.is_empty())
-        .map(|(title, items)| format!("\n{title}{}\n", items.join(" · ")))
-        .collect()
+    let filled = lists.filter(|(_, items)| !items.is_empty());
+    filled.map(|(title, items)| format!("\n{title}{}\n", items.join(" · "))).collect()
 }

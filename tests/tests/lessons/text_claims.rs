@@ -2,10 +2,8 @@
 
 use std::fs;
 
-use quorum_kernel::LabProtocol;
 use quorum_lesson::{Cluster, Lesson};
-use quorum_play::{AnyProtocol, BoundLesson, play};
-use quorum_protocols::{Visitor, visit};
+use quorum_play::{BoundLesson, play};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -30,18 +28,8 @@ struct Claim {
     then: Value,
 }
 
-pub struct Describe;
-
-impl Visitor for Describe {
-    type Output = AnyProtocol;
-
-    fn visit<P: LabProtocol>(self) -> AnyProtocol {
-        AnyProtocol::of::<P>()
-    }
-}
-
 pub fn bind(lesson: Lesson) -> Result<BoundLesson, String> {
-    let protocol = visit(&lesson.scenario.protocol, Describe).ok_or("there's no such protocol")?;
+    let protocol = quorum_protocols::jobs().protocol(&lesson.scenario.protocol).cloned().expect("it's listed");
     BoundLesson::new(protocol, lesson).map_err(|fault| fault.to_string())
 }
 
@@ -71,8 +59,7 @@ fn check(home: &str, claim: Claim) -> Result<(), String> {
     let cluster = step.get("cluster").cloned().unwrap_or(json!({}));
     let step = json!({"reach": {"id": "claim", "cluster": cluster, "start": step["start"], "solution": moves, "until": claim.then}});
     let json = json!({"format": 1, "id": source["id"], "minutes": 1, "scenario": source["scenario"], "steps": [step]});
-    let parsed = Lesson::parse(&json.to_string()).map_err(|fault| fault.to_string())?;
-    let bound = bind(parsed)?;
+    let bound = bind(Lesson::parse(&json.to_string()).map_err(|fault| fault.to_string())?)?;
     let step = &bound.steps[0];
     let scenario = match claim.fix {
         Some(fix) => cluster_of_fix(&source, &fix).ok_or("there's no such fix")?.of(&step.scenario),

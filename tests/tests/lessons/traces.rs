@@ -19,7 +19,7 @@ pub fn open(id: &str, step: &str) -> (Engine, Scene) {
     (engine, scene)
 }
 
-fn puzzle(scene: Scene) -> PuzzleView {
+pub fn puzzle(scene: Scene) -> PuzzleView {
     scene.lesson.and_then(|lesson| lesson.puzzle).expect("it's a puzzle")
 }
 

@@ -7,7 +7,7 @@ use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
-use super::{check_error, curriculum, file, lesson, text_claims::Describe, with};
+use super::{check_error, curriculum, file, lesson, text_claims::bind, with};
 
 /// A copy of Ada's call reaches the server, which has already sold her a ticket.
 fn second_call() -> Value {
@@ -67,10 +67,8 @@ fn words(answer: &TurnAnswer) -> String {
 fn the_handler_is_right_and_a_variants_answer_does_harm() {
     let mut learner = Learner::open("one", rpc_lesson(second_call()));
     let turn = learner.task().0.clone();
-    assert_eq!(
-        (say(&turn.input.words), words(turn.right())),
-        ("Call arrives from c1.".into(), "Send Reply to c1.".into())
-    );
+    assert_eq!(say(&turn.input.words), "Call arrives from c1.");
+    assert_eq!(words(turn.right()), "Send Reply to c1.");
     let bug =
         turn.answers.iter().find(|answer| answer.variant.as_deref() == Some("forgets-calls")).expect("it's offered");
     assert!(words(bug).starts_with("Save sold"), "{}", words(bug));
@@ -101,11 +99,10 @@ fn time_waits_until_an_answer_has_a_run() {
 fn only_the_students_own_right_answer_earns_the_point() {
     let step = with(with(second_call(), "graded", true.into()), "variations", json!([{}]));
     let lesson = Lesson::parse(&rpc_lesson(step)).expect("it's valid");
-    let protocol = quorum_protocols::visit("rpc", Describe).expect("it's listed");
     let named = |name: &str| HandIn { name: name.to_owned(), ..HandIn::new("one") };
     let own = lesson.clone().with_seed(named("Ada").seed_in(&lesson));
-    let turn = quorum_play::turn_of(&protocol, &BoundLesson::new(protocol.clone(), own).expect("it's valid").steps[0])
-        .expect("it has one");
+    let BoundLesson { protocol, steps, .. } = bind(own).expect("it's valid");
+    let turn = quorum_play::turn_of(&protocol, &steps[0]).expect("it has one");
     let graded = |name: &str, answer: &TurnAnswer| {
         let mut hand_in = named(name);
         hand_in.add("t", StepWork { first_answer: Some(answer.id.clone()), right: Some(true), ..StepWork::default() });
@@ -150,9 +147,7 @@ fn the_check_says_what_is_wrong_with_a_turn() {
 #[test]
 fn in_the_sites_turns_each_bug_does_harm_and_the_right_answer_does_not() {
     let mut problems = Vec::new();
-    let chosen = std::env::var("QUORUM_LESSON").ok();
-    for id in curriculum().lessons().filter(|id| chosen.as_ref().is_none_or(|ids| ids.split(',').any(|one| one == *id)))
-    {
+    for id in curriculum().lessons().filter(|id| super::is_wanted(id)) {
         for (index, step) in (0..).zip(lesson(id).steps).filter(|(_, step)| matches!(step.ask, StepTask::Turn { .. })) {
             let mut learner = Learner::open(id, file(&format!("{id}/lesson.json")));
             learner.ask(Command::StartAt { index });

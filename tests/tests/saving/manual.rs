@@ -16,11 +16,8 @@ fn in_manual_mode_the_next_event_happens_at_its_due_time() {
     let next = &manual.next[0];
     let due = actions.iter().find(|action| action.label == next.label).expect("the next event is listed");
     assert_eq!((&due.availability, due.due_us), (&Availability::Yes, Some(next.time_us)));
-    let early = actions
-        .iter()
-        .filter(|action| action.availability == Availability::ClockFault && action.label.starts_with("fire"))
-        .count();
-    assert_eq!(early, 4, "the other servers' timers");
+    let early = actions.iter().filter(|action| action.availability == Availability::ClockFault);
+    assert_eq!(early.filter(|action| action.label.starts_with("fire")).count(), 4, "the other servers' timers");
     let fired = lab.ask(act(&next.label)).expect("it is due");
     assert_eq!((fired.clock.now_us, fired.clock.clock_faults), (next.time_us, 0));
     for action in fired.actions.expect("still manual") {
@@ -56,9 +53,7 @@ fn a_crash_during_the_next_event_happens_at_its_due_time() {
 
 #[test]
 fn a_long_list_keeps_the_important_actions_and_counts_the_hidden_ones() {
-    let mut lab = quorum_tests::engine();
-    let scenario = Scenario { servers: 9, clients: 9, ..Scenario::of::<Raft>(3) };
-    lab.ask(Command::Open(Box::new(scenario))).expect("a good scenario");
+    let (mut lab, _) = crate::cluster(Scenario { servers: 9, clients: 9, ..Scenario::of::<Raft>(3) });
     let scene = lab.ask(Command::Manual { on: true }).expect("a mode");
     let actions = scene.actions.expect("listed");
     assert_eq!(actions.len(), 300);

@@ -6,7 +6,7 @@ mod opened;
 
 use proptest::prelude::*;
 use quorum_protocols::raft::Raft;
-use quorum_scene::{Availability, Command, Reply, Scenario, Scene};
+use quorum_scene::{Availability, Command, Scenario, Scene};
 use quorum_scene_engine::Engine;
 use quorum_sim::link::{pack, unpack};
 use quorum_tests::Ask;
@@ -15,11 +15,6 @@ use crate::act;
 
 pub fn open(seed: u64) -> (Engine, Scene) {
     crate::cluster(Scenario { clients: 1, ..Scenario::of::<Raft>(seed) })
-}
-
-fn save(lab: &mut Engine) -> String {
-    let Ok(Reply::Recording(json)) = lab.handle(Command::Save) else { panic!("expected a recording") };
-    json
 }
 
 fn reopen(json: &str) -> (Engine, Scene) {
@@ -37,13 +32,13 @@ fn a_saved_run_opens_at_its_cursor_and_keeps_later_events() {
     assert_eq!(here.timeline.branches.len(), 2);
     lab.ask(Command::Advance { to_us: 900_000 }).expect("time passes");
     let here = lab.ask(Command::SeekTime { to_us: 301_234 }).expect("it is there");
-    let json = save(&mut lab);
+    let json = lab.save();
     let (mut again, scene) = reopen(&json);
     assert_eq!(scene.departure, None);
     assert_eq!((&scene.digest, scene.clock.now_us, scene.clock.event), (&here.digest, 301_234, here.clock.event));
     assert_eq!((&scene.events, &scene.happened), (&here.events, &here.happened));
     assert_eq!(scene.clock.events, here.clock.events, "the events after the cursor are kept");
-    assert_eq!(save(&mut again), json);
+    assert_eq!(again.save(), json);
 }
 
 /// Opens a run and applies random commands: listed actions, advancing time, seeking and switching branches.
@@ -99,7 +94,7 @@ proptest! {
         steps in prop::collection::vec((0_u8..12, any::<u16>(), 0_u32..400_000), 1..25),
     ) {
         let (mut lab, here) = session(seed, &steps);
-        let json = save(&mut lab);
+        let json = lab.save();
         let payload = pack(&json);
         prop_assert_eq!(unpack(&payload), Ok(json.clone()));
         let (mut again, there) = reopen(&json);
@@ -110,7 +105,7 @@ proptest! {
         prop_assert_eq!(there.clock.clock_faults, here.clock.clock_faults);
         prop_assert_eq!((&there.nodes, &there.flights, &there.next), (&here.nodes, &here.flights, &here.next));
         prop_assert_eq!((&there.happened, &there.meters), (&here.happened, &here.meters));
-        prop_assert_eq!(save(&mut again), json);
+        prop_assert_eq!(again.save(), json);
         prop_assert_eq!(branch(&mut again), branch(&mut lab));
     }
 }

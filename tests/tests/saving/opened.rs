@@ -4,7 +4,7 @@ use quorum_scene::{Command, i18n::say};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
-use super::{act, open, reopen, save};
+use super::{act, open, reopen};
 
 /// A three-second run with a crash, as JSON.
 fn recorded() -> Value {
@@ -12,7 +12,7 @@ fn recorded() -> Value {
     lab.ask(Command::Advance { to_us: 700_000 }).expect("time passes");
     lab.ask(act("crash n1")).expect("it is up");
     lab.ask(Command::Advance { to_us: 3_000_000 }).expect("time passes");
-    save(&mut lab).parse().expect("JSON")
+    lab.save().parse().expect("JSON")
 }
 
 #[test]
@@ -74,13 +74,13 @@ fn an_untimed_run_can_be_opened_continued_and_saved_again() {
     recording["automatic"] = json!(false);
     let (mut lab, scene) = reopen(&recording.to_string());
     assert_eq!((scene.departure, scene.clock.event, scene.clock.now_us), (None, 3, 9_000_000));
-    let again = save(&mut lab);
+    let again = lab.save();
     assert_eq!(again.parse::<Value>().expect("JSON")["automatic"], json!(false));
     assert_eq!(reopen(&again).1.digest, scene.digest);
     lab.ask(Command::Forward).expect("an overdue event happens");
     lab.ask(Command::Advance { to_us: 9_700_000 }).expect("time passes");
     let on = lab.ask(act("crash n5")).expect("it is up");
-    let on_again = reopen(&save(&mut lab)).1;
+    let on_again = reopen(&lab.save()).1;
     assert_eq!((on_again.departure, on_again.digest, on_again.events), (None, on.digest, on.events));
 }
 

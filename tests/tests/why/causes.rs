@@ -1,10 +1,11 @@
 //! Tests the causes of events in runs where they are known.
 
+use quorum_protocols::raft::Raft;
 use quorum_scene::i18n::say;
-use quorum_sim::{Causes, Reason::*};
+use quorum_sim::{Causes, History, Reason::*};
 
 use super::{cause, direct, find, forgotten_vote, label, raft, run};
-use crate::{perform, perform_all, run_to};
+use crate::{perform, perform_all, run_for, run_to};
 
 #[test]
 fn the_second_leader_depends_on_the_vote_the_crash_and_the_restart() {
@@ -29,10 +30,7 @@ fn causes_are_explained_newest_first() {
     let past = causes.past(&history, 8);
     let explained = causes.explain(&history, &past, 100);
     assert_eq!(explained.iter().map(|explained| explained.event).collect::<Vec<_>>(), [7, 6, 5, 3, 2, 1]);
-    assert_eq!(
-        explained.iter().filter(|explained| explained.direct).map(|explained| explained.event).collect::<Vec<_>>(),
-        [7, 2]
-    );
+    assert_eq!(Vec::from_iter(explained.iter().filter(|it| it.direct).map(|it| it.event)), [7, 2]);
     let explanation = |event: u32| {
         let explained = explained.iter().find(|explained| explained.event == event).expect("in the past");
         explained.because.iter().map(say).collect::<Vec<_>>().join(" ")
@@ -40,26 +38,23 @@ fn causes_are_explained_newest_first() {
     assert_eq!(explanation(7), "n3 sent Vote#1 to n2.");
     assert!(explanation(3).contains("n3’s disk changed") && explanation(3).contains("voted_for"), "{}", explanation(3));
     assert!(explanation(5).contains("n3 crashed"), "{}", explanation(5));
-    assert!(
-        explanation(2).contains("n2 sent RequestVote#1 to n3.") && explanation(2).contains("n2’s memory changed"),
-        "{}",
-        explanation(2)
-    );
+    let second = explanation(2);
+    assert!(second.contains("n2 sent RequestVote#1 to n3.") && second.contains("n2’s memory changed"), "{second}");
     assert_eq!(explained[4].leads_to, [7, 8]);
-    assert_eq!(
-        causes.explain(&history, &past, 2).iter().map(|explained| explained.event).collect::<Vec<_>>(),
-        [7, 2],
-        "direct causes are never left out"
-    );
+    let only_two = causes.explain(&history, &past, 2);
+    assert_eq!(Vec::from_iter(only_two.iter().map(|it| it.event)), [7, 2], "direct causes are never left out");
+}
+
+/// The first event from `start` on in which a timer fires, and its node.
+fn first_timer(history: &History<Raft>, start: u32) -> (u32, String) {
+    let node = |event| Some(label(history, event).strip_prefix("fire ")?.split(' ').next()?.to_owned());
+    (start..=history.len()).find_map(|event| Some((event, node(event)?))).expect("a server starts an election")
 }
 
 #[test]
 fn a_vote_depends_on_the_election_timer() {
     let history = run_to(400_000, raft(3, 0, None, 42));
-    let fired = (1..=history.len())
-        .find(|event| label(&history, *event).starts_with("fire"))
-        .expect("a server starts an election");
-    let node = label(&history, fired).split(' ').nth(1).expect("a node").to_owned();
+    let (fired, node) = first_timer(&history, 1);
     let was_candidate =
         |voter: &str| (1..=history.len()).any(|event| label(&history, event) == format!("fire {voter} election"));
     let voter =
@@ -111,10 +106,9 @@ fn copies_delays_pauses_and_clocks_are_causes_too() {
 /// The network would have lost the message even if the receiver were up.
 #[test]
 fn a_random_loss_depends_only_on_the_send() {
-    let mut history = raft(3, 0, None, 3);
-    let mut scenario = quorum_sim::Scenario::clone(history.run().scenario());
+    let mut scenario = quorum_sim::Scenario::clone(raft(3, 0, None, 3).run().scenario());
     scenario.network.default.loss_ppm = 1_000_000;
-    history = quorum_sim::History::new(scenario).expect("a good scenario");
+    let mut history = History::<Raft>::new(scenario).expect("a good scenario");
     perform_all(&mut history, &["fire n1 election", "crash n2"]);
     run(&mut history, 100_000);
     assert_eq!(direct(&history, find(&history, "lost n1>n2 RequestVote#1")), [cause(1, Sent)]);
@@ -127,10 +121,7 @@ fn a_timer_depends_on_the_last_event_that_set_it() {
     let (_, leader) = ghost.latest_leader().expect("a healthy cluster elects a leader");
     let crash = perform(&mut history, &format!("crash {leader}"));
     run(&mut history, 1_800_000);
-    let fired = (crash..=history.len())
-        .find(|event| label(&history, *event).starts_with("fire"))
-        .expect("a server starts an election");
-    let node = label(&history, fired).split(' ').nth(1).expect("a node").to_owned();
+    let (fired, node) = first_timer(&history, crash);
     let armed = direct(&history, fired).into_iter().find(|cause| cause.why == Armed).expect("armed by an event");
     let is_heartbeat =
         |event: &u32| label(&history, *event).starts_with(&format!("deliver {leader}>{node} AppendEntries"));
@@ -185,12 +176,10 @@ fn a_property_that_recovers_reports_its_latest_violation() {
     let mut history = raft(3, 0, None, 5);
     let mut crashes = Vec::new();
     for _ in 0..3 {
-        let to = history.at() + 2_000_000;
-        run(&mut history, to);
+        run_for(&mut history, 2_000_000);
         let leader = history.run().monitor().ghost("election-safety").and_then(|ghost| ghost.latest_leader());
         let (_, leader) = leader.expect("a healthy cluster elects a leader");
-        perform(&mut history, &format!("crash {leader}"));
-        crashes.push(history.index());
+        crashes.push(perform(&mut history, &format!("crash {leader}")));
         perform(&mut history, &format!("restart {leader}"));
     }
     let end = history.len();

@@ -1,9 +1,10 @@
 //! Faults that mattered, and faults that did not.
 
+use quorum_protocols::raft::Raft;
 use quorum_sim::{Counterfactual, Recording};
 
 use super::{find, forgotten_vote, label, raft, run};
-use crate::{perform, run_to};
+use crate::{perform, perform_at, run_for, run_to};
 
 fn skipped_events(without: &Counterfactual) -> Vec<u32> {
     without.passed_over.iter().map(|(event, _)| *event).collect()
@@ -22,13 +23,8 @@ fn without_the_crash_there_is_no_second_leader() {
     history.go(without.branch);
     assert_eq!(label(&history, 6), "deliver n3>n2 Vote#1");
     assert_eq!(history.broke_at("election-safety", history.len()), None);
-    let recorded = Recording::of(&history).replay().expect("a good recording");
-    let replayed: &quorum_sim::History<quorum_protocols::raft::Raft> = &recorded.history;
-    assert_eq!(
-        (recorded.departure, replayed.run().chain()),
-        (None, history.run().chain()),
-        "it is a run like any other"
-    );
+    let replay = Recording::of(&history).replay::<Raft>().expect("a run like any other");
+    assert_eq!((replay.departure, replay.history.run().chain()), (None, history.run().chain()));
 }
 
 #[test]
@@ -38,9 +34,7 @@ fn without_its_crash_the_leader_continues_and_causes_the_first_difference() {
         .find(|n| (1..=history.len()).any(|event| label(&history, event).starts_with(&format!("fire n{n} heartbeat"))));
     let leader = format!("n{}", leader.expect("there is a leader"));
     let crash = perform(&mut history, &format!("crash {leader}"));
-    run(&mut history, 1_500_000);
-    perform(&mut history, &format!("restart {leader}"));
-    run(&mut history, 2_000_000);
+    perform_at(&mut history, &[(1_500_000, &format!("restart {leader}"))], 2_000_000);
     let without = history.without(crash).expect("a manual action");
     let first = without.first.as_ref().expect("the leader sends heartbeats");
     let there = first.without.as_ref().expect("there is an event");
@@ -58,8 +52,7 @@ fn a_fault_that_affected_nothing_did_not_matter() {
     let mut history = run_to(600_000, raft(3, 0, None, 42));
     // No message is due within these ten microseconds.
     let cut = perform(&mut history, "cut n1|n2");
-    let to = history.at() + 10;
-    run(&mut history, to);
+    run_for(&mut history, 10);
     assert_eq!(history.index(), cut);
     perform(&mut history, "heal n1|n2");
     run(&mut history, 2_000_000);
@@ -73,10 +66,9 @@ fn a_dropped_request_is_answered_in_the_run_without_the_drop() {
     let mut history = run_to(700_000, raft(3, 1, None, 42));
     perform(&mut history, "invoke c1 put x 1");
     let flight = history.run().flights().map(|flight| flight.name).find(|name| name.from.is_client());
-    let name = flight.expect("the request is in transit").label::<quorum_protocols::raft::Raft>();
+    let name = flight.expect("the request is in transit").label::<Raft>();
     let drop = perform(&mut history, &format!("drop {name}"));
-    let to = history.at() + 90_000;
-    run(&mut history, to);
+    run_for(&mut history, 90_000);
     let without = history.without(drop).expect("a manual action");
     assert_eq!((without.with.answered, without.without.answered), (0, 1));
     assert_eq!((without.with.lost, without.without.lost), (1, 0));
@@ -101,11 +93,8 @@ fn leaving_out_the_last_action_creates_an_empty_branch() {
     let without = history.without(crash).expect("a manual action");
     let branch = &history.branches()[without.branch];
     assert_eq!((branch.parent, branch.len()), (Some((0, crash - 1)), crash - 1));
-    assert_eq!(
-        (without.first.clone(), without.nodes.len(), without.same()),
-        (None, 1, false),
-        "n1 is up in one run and down in the other"
-    );
+    assert_eq!(without.first, None);
+    assert_eq!((without.nodes.len(), without.same()), (1, false), "n1 is up in one run and down in the other");
     history.go(without.branch);
     assert!(history.forward().expect("room for more"), "the branch can continue");
 }
@@ -116,8 +105,7 @@ fn a_very_long_run_is_only_compared_up_to_the_limit() {
     let mut history = run_to(600_000, raft(7, 0, None, 42));
     let step = perform(&mut history, "clock n1 +1ms");
     while history.len() < step + 101_000 {
-        let to = history.at() + 10_000_000;
-        run(&mut history, to);
+        run_for(&mut history, 10_000_000);
     }
     let without = history.without(step).expect("a manual action");
     assert!(without.cut_short && without.until < history.at());
@@ -140,7 +128,7 @@ fn untimed() -> Recording {
 #[test]
 fn an_untimed_run_repeats_the_same_actions_in_the_same_order() {
     let recording = untimed();
-    let replay = recording.replay::<quorum_protocols::raft::Raft>().expect("a good recording");
+    let replay = recording.replay::<Raft>().expect("a good recording");
     let mut history = replay.history;
     assert_eq!((replay.departure, history.is_in_time_order(), history.len()), (None, false, 8));
     history.seek(8);
@@ -155,7 +143,7 @@ fn an_untimed_run_repeats_the_same_actions_in_the_same_order() {
 fn an_interrupted_step_still_happens_without_the_crash() {
     let mut recording = untimed();
     recording.actions[4].action = "crash after 1 of fire n3 election".to_owned();
-    let mut history = recording.replay::<quorum_protocols::raft::Raft>().expect("a good recording").history;
+    let mut history = recording.replay::<Raft>().expect("a good recording").history;
     assert_eq!(label(&history, 5), "crash after 1 of fire n3 election");
     history.seek(history.len());
     let without = history.without(5).expect("a manual action");

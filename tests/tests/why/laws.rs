@@ -7,8 +7,8 @@ use quorum_protocols::raft::Raft;
 use quorum_sim::{Causes, History, LabeledAction, Origin};
 use quorum_tests::act;
 
-use super::{label, raft, run};
-use crate::run_to;
+use super::{label, raft};
+use crate::{run_for, run_to};
 
 /// Manual actions: the kind of action, two node numbers, and how long to wait first.
 type Steps = Vec<(u8, u8, u8, u64)>;
@@ -21,8 +21,7 @@ fn steps() -> impl Strategy<Value = Steps> {
 fn faulty_run(seed: u64, steps: &Steps) -> History<Raft> {
     let mut history = run_to(350_000, raft(3, 1, None, seed));
     for (what, a, b, span) in steps {
-        let to = history.at() + span;
-        run(&mut history, to);
+        run_for(&mut history, *span);
         let flights: Vec<_> = history.run().flights().map(|flight| flight.name).collect();
         let flight = flights.get(usize::from(a * b) % flights.len().max(1)).copied();
         let one = match what {
@@ -51,21 +50,17 @@ fn faulty_run(seed: u64, steps: &Steps) -> History<Raft> {
         };
         let _refused = history.act(one);
     }
-    let to = history.at() + 400_000;
-    run(&mut history, to);
+    run_for(&mut history, 400_000);
     history
 }
 
 /// Whether the action can only add events, and never prevents any.
 fn only_adds(act: &LabeledAction<Raft>) -> bool {
-    matches!(
-        act,
-        LabeledAction::Restart(_)
-            | LabeledAction::Resume(_)
-            | LabeledAction::Heal(_)
-            | LabeledAction::Rejoin(_)
-            | LabeledAction::Invoke { .. }
-    ) || matches!(act, LabeledAction::Duplicate(_))
+    ["restart", "resume", "heal", "rejoin", "invoke", "duplicate"].contains(&act.verb())
+}
+
+fn manual_events(history: &History<Raft>) -> Vec<u32> {
+    (1..=history.len()).filter(|at| history.event(0, *at).is_some_and(|event| event.origin == Origin::Manual)).collect()
 }
 
 proptest! {
@@ -106,9 +101,7 @@ proptest! {
             .flat_map(|event| causes.direct(&history, event))
             .map(|cause| cause.event)
             .collect();
-        let is_manual = |event: &u32| history.event(0, *event).is_some_and(|event| event.origin == Origin::Manual);
-        let idle: Vec<u32> = (1..=history.len()).filter(is_manual).filter(|event| !needed.contains(event)).collect();
-        for event in idle {
+        for event in manual_events(&history).into_iter().filter(|event| !needed.contains(event)) {
             let what = history.event(0, event).expect("within the run").action.clone();
             let without = history.without(event).expect("there is room");
             match &without.first {
@@ -131,9 +124,7 @@ proptest! {
         for cursor in [history.len(), middle] {
             history.seek(cursor);
             let here = (history.branch(), history.index(), history.at(), history.run().chain());
-            let is_manual = |event: &u32| history.event(0, *event).is_some_and(|event| event.origin == Origin::Manual);
-            let manual_events: Vec<u32> = (1..=history.len()).filter(is_manual).collect();
-            for event in manual_events {
+            for event in manual_events(&history) {
                 let first = history.without(event).expect("there is room");
                 let branches = history.branches().len();
                 let again = history.without(event).expect("there is room");

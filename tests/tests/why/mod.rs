@@ -34,7 +34,7 @@ fn forgotten_vote() -> History<Raft> {
     history
 }
 
-fn label<P: LabProtocol>(history: &History<P>, event: u32) -> String {
+pub fn label<P: LabProtocol>(history: &History<P>, event: u32) -> String {
     history.event(history.branch(), event).expect("within the branch").action.to_string()
 }
 

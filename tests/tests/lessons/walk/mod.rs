@@ -59,12 +59,7 @@ fn a_learner_can_finish_the_problem_sets_of_many_students() {
 
 fn walk_problem_sets(students: u64) {
     let mut failures = Vec::new();
-    for set in curriculum()
-        .lessons()
-        .filter(|id| super::is_wanted(id))
-        .map(lesson)
-        .filter(|it| it.has_variations() && !it.is_game())
-    {
+    for set in super::problems::problem_sets().into_iter().filter(|set| super::is_wanted(&set.id)) {
         let (json, mut seen) = (source(&set.id), BTreeSet::new());
         let name = |step: &Step| format!("{} {:?} {:?}", step.id(), step.frame.start, step.ask);
         for seed in 0..students {
