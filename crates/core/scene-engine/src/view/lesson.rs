@@ -46,7 +46,6 @@ pub fn lesson(player: &Player, history: &History, shows_loss: bool) -> LessonVie
     }
     LessonView {
         id: lesson.lesson.id.clone(),
-        minutes: lesson.lesson.minutes,
         steps: steps.collect(),
         step: u32::try_from(player.step()).unwrap_or(u32::MAX),
         task: task(player, history),

@@ -1,10 +1,10 @@
-//! The queues, dials and charts of a protocol under load.
+//! The dials and charts of a protocol under load.
 
 use quorum_kernel::{
-    CompactSort, NodeId, SharedVec, Text,
-    inspect::{Queue, QueueItem, Sample, Tone},
+    CompactSort, SharedVec, Text,
+    inspect::{Sample, Tone},
 };
-use quorum_sim::{AnyWorld, ErasedLabel, Micros};
+use quorum_sim::Micros;
 
 use crate::{LoadView, Trend, TrendLine, open_run::OpenRun};
 
@@ -14,18 +14,6 @@ const STEP_US: Micros = 250_000;
 const POINTS: u64 = 41;
 /// Rates and percentiles are those of the second before a point.
 const WINDOW_US: Micros = 1_000_000;
-
-/// A node's queue. `timers` are its armed timers, with their times.
-pub fn queue(
-    world: &dyn AnyWorld,
-    id: NodeId,
-    timers: &[(ErasedLabel, Micros, Micros)],
-) -> Option<Queue<(Micros, Micros)>> {
-    let Queue { items, length, lost } = world.queue(id)?;
-    let times = |timer| timers.iter().find(|(armed, ..)| *armed == timer).map(|(_, set, due)| (*set, *due));
-    let item = |QueueItem { timer, is_wasted }| QueueItem { timer: timer.and_then(times), is_wasted };
-    Some(Queue { items: items.into_iter().map(item).collect(), length, lost })
-}
 
 pub fn view(open_run: &OpenRun) -> Option<LoadView> {
     let (run, player) = (open_run.history.run(), open_run.player.as_ref());

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{
     CompactSort, LossReason, NodeId, Status, Text,
-    inspect::{Look, Slot, Tone},
+    inspect::{Slot, Tone},
 };
 use quorum_lesson::controls::NodeControls;
 use quorum_sim::{AnyWorld, ErasedValue, FinishedFlight, Flight, FlightName, History, LabeledAction, Run};
@@ -22,13 +22,12 @@ fn view(history: &History, id: NodeId) -> NodeView {
     let NodeControls { request, is_isolated, .. } = NodeControls::of(run, id);
     let face = world.face(id);
     let timers = run.timers(id);
-    let queue = super::load::queue(world, id, &timers);
     let mut timers: Vec<_> = timers
         .into_iter()
         .filter(|(timer, ..)| !(protocol.is_one_off)(timer))
         .map(|(timer, set_us, due_us)| {
             let fire = protocol.label(&LabeledAction::Fire { node: id, timer: timer.clone() });
-            TimerView { name: timer.to_string(), purpose: (protocol.describe_timer)(&timer), set_us, due_us, fire }
+            TimerView { name: timer.to_string(), set_us, due_us, fire }
         })
         .collect();
     timers.compact_sort_by_key(|timer| timer.due_us);
@@ -45,7 +44,6 @@ fn view(history: &History, id: NodeId) -> NodeView {
         badge: face.map_or_else(|| world.badge_down(id), |face| face.badge),
         timers,
         slots: slots(world, id),
-        queue,
         request: world.request_about(id).map(|(words, _)| words).zip(request),
         trace: None,
         asked: None,
@@ -74,15 +72,12 @@ pub fn links(world: &dyn AnyWorld) -> Vec<LinkView> {
 
 pub fn flights(run: &Run) -> Vec<FlightView> {
     let now = run.now();
-    // A learner's kinds share a few looks, so the legend's names would hide them.
-    let legend = if run.protocol().runs_programs { Vec::new() } else { (run.protocol().legend)() };
-    let message = |flight: &Flight<ErasedValue>, fate: Fate| message(run, flight, fate, &legend);
     let held = |flight: &Flight<ErasedValue>| {
         flight.due <= now && matches!(run.world().status(flight.name.to), Status::Paused { .. })
     };
     let flying = run.flights().map(|flight| {
         let fate = if held(flight) { Fate::Held } else { Fate::Flying };
-        FlightView { expected_loss: expected_loss(run.world(), flight), ..message(flight, fate) }
+        FlightView { expected_loss: expected_loss(run.world(), flight), ..message(run, flight, fate) }
     });
     // Lost heartbeats would pile up at a wall, so only the latest of each kind on a link is shown.
     let is_latest = |finished: &&FinishedFlight<ErasedValue>| {
@@ -99,8 +94,8 @@ pub fn flights(run: &Run) -> Vec<FlightView> {
         .filter(|FinishedFlight { flight, why, .. }| {
             *why != Some(LossReason::Cut) || run.world().is_cut(flight.name.from, flight.name.to)
         })
-        .map(|finished| message(&finished.flight, lost(finished)));
-    let delivered = run.delivered().map(|finished| message(&finished.flight, Fate::Delivered));
+        .map(|finished| message(run, &finished.flight, lost(finished)));
+    let delivered = run.delivered().map(|finished| message(run, &finished.flight, Fate::Delivered));
     flying.chain(lost).chain(delivered).collect()
 }
 
@@ -132,16 +127,14 @@ pub fn loss(why: LossReason, name: FlightName) -> Text {
     Text::new(why).with("from", name.from).with("to", name.to)
 }
 
-fn message(run: &Run, flight: &Flight<ErasedValue>, fate: Fate, legend: &[(Look, Text)]) -> FlightView {
+fn message(run: &Run, flight: &Flight<ErasedValue>, fate: Fate) -> FlightView {
     let protocol = run.protocol();
     let (name, look) = (flight.name, (protocol.look)(&flight.message));
     FlightView {
         id: protocol.message_label(name),
         from: name.from,
         to: name.to,
-        name: protocol.short_label(name),
         kind: protocol.kind_name(name.kind),
-        title: legend.iter().find(|(listed, _)| *listed == look).map(|(_, title)| title.clone()),
         look,
         tag: run.tag(&flight.message),
         sent_us: flight.sent,

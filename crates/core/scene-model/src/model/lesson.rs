@@ -13,8 +13,6 @@ use crate::ManualAction;
 pub struct LessonView {
     /// The lesson's ID: `raft-election`.
     pub id: String,
-    /// About how many minutes the lesson takes.
-    pub minutes: u32,
     /// All steps, in order.
     pub steps: Vec<StepMark>,
     /// The index of the open step.

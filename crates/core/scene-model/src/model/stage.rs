@@ -2,7 +2,7 @@
 
 use quorum_kernel::{
     NodeId, Text,
-    inspect::{Field, Icon, Look, Queue, Slot, TimerPurpose, Tone},
+    inspect::{Field, Icon, Look, Slot, Tone},
 };
 use serde::{Deserialize, Serialize};
 
@@ -27,8 +27,6 @@ pub struct NodeView {
     pub timers: Vec<TimerView>,
     /// The last items it has stored. Empty if the cluster has no clients, because then nobody stores anything.
     pub slots: Vec<Slot>,
-    /// Its jobs or its waiting users, with the times at which their timers were set and are due. It replaces the badge.
-    pub queue: Option<Queue<(u64, u64)>>,
     /// Whether all its links are cut in both directions.
     pub isolated: bool,
     /// A client's request about this node: the text of its button, and the action's label.
@@ -72,8 +70,6 @@ pub enum NodeStatus {
 pub struct TimerView {
     /// The timer's name: `election`.
     pub name: String,
-    /// What the timer is for.
-    pub purpose: TimerPurpose,
     /// When the timer was set, in microseconds.
     pub set_us: u64,
     /// When the timer fires, in microseconds.
@@ -104,12 +100,8 @@ pub struct FlightView {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The name without the nodes: `Vote#18`.
-    pub name: String,
     /// The message kind: `Vote`.
     pub kind: String,
-    /// Its name in the legend, which can be more specific: “Vote, refused”.
-    pub title: Option<Text>,
     /// Its shape and color.
     pub look: Look,
     /// Its tag, such as a logical timestamp, if it has one.

@@ -4,9 +4,7 @@ use core::any::Any;
 
 use quorum_kernel::{
     Channel, FaultModel, LabProtocol, LastingFault, Members, Mode, NodeId, Status, Text, World, digest,
-    inspect::{
-        Arrangement, Board, Cargo, Dial, Face, Field, Picture, PictureSource, Queue, QueueItem, Ring, Slot, Tally,
-    },
+    inspect::{Arrangement, Board, Cargo, Dial, Face, Field, Picture, PictureSource, Ring, Slot, Tally},
 };
 
 use crate::erased::{ErasedLabel, ErasedValue, downcast};
@@ -78,7 +76,6 @@ pub trait AnyWorld: Any {
     fn slots(&self, id: NodeId) -> Vec<Slot>;
     fn fact(&self, id: NodeId, name: &str, key: &str) -> Vec<String>;
     fn request_about(&self, id: NodeId) -> Option<(Text, ErasedLabel)>;
-    fn queue(&self, id: NodeId) -> Option<Queue<ErasedLabel>>;
 
     fn arrangement(&self) -> Arrangement;
     fn tallies(&self) -> Vec<Tally>;
@@ -198,17 +195,6 @@ impl<P: LabProtocol> AnyWorld for World<P> {
     fn request_about(&self, id: NodeId) -> Option<(Text, ErasedLabel)> {
         let (words, request) = P::request_about(self, id)?;
         Some((words, ErasedLabel::new(request)))
-    }
-
-    fn queue(&self, id: NodeId) -> Option<Queue<ErasedLabel>> {
-        // The condition is a constant, so other protocols don't compile the rest.
-        if const { P::LOAD.is_none() } {
-            return None;
-        }
-        let Queue { items, length, lost } = (P::LOAD?.queue)(self, id)?;
-        let erase =
-            |item: QueueItem<_>| QueueItem { timer: item.timer.map(ErasedLabel::new), is_wasted: item.is_wasted };
-        Some(Queue { items: items.into_iter().map(erase).collect(), length, lost })
     }
 
     fn arrangement(&self) -> Arrangement {
