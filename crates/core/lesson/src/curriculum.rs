@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use quorum_kernel::Text;
 use serde::Deserialize;
 
-use crate::format::{LessonFault, check_id, check_picture, is_id, unreadable};
+use crate::format::{LessonFault, check_count, check_id, check_picture, is_id, unreadable};
 
 /// The maximum size of `index.json`, in bytes.
 pub const INDEX_BYTES_MAX: usize = 64 * 1024;
@@ -115,16 +115,11 @@ impl Curriculum {
     }
 
     fn check_shape(&self) -> Result<(), LessonFault> {
-        let between = |max: usize, n: usize| Text::new("json-between").with("min", 1_u32).with("max", max).with("n", n);
-        if !(1..=UNITS_MAX).contains(&self.units.len()) {
-            return Err(LessonFault::new("units", between(UNITS_MAX, self.units.len())));
-        }
+        check_count("units", 1, UNITS_MAX, self.units.len())?;
         let lessons = self.lessons().count();
         if lessons > LESSONS_MAX {
-            return Err(LessonFault::new(
-                "units",
-                Text::new("json-many-lessons").with("n", lessons).with("max", LESSONS_MAX),
-            ));
+            let problem = Text::new("json-many-lessons").with("n", lessons).with("max", LESSONS_MAX);
+            return Err(LessonFault::new("units", problem));
         }
         let twice = |id: &str| Text::new("json-twice").with("id", crate::format::quoted(id));
         let (mut units, mut seen) = (BTreeSet::new(), BTreeSet::new());
@@ -276,15 +271,9 @@ mod tests {
 
     /// The errors for one of these lessons, if the index lists them in this order.
     fn misplaced(lesson: &str, lessons: &[(&str, &[&str])]) -> Vec<(String, Text)> {
-        let ids = lessons.iter().map(|(id, _)| (*id).to_owned()).collect();
-        let curriculum = Curriculum {
-            units: vec![Unit { id: "u".to_owned(), picture: None, lessons: ids }],
-            path: Vec::new(),
-            invent: Vec::new(),
-            tracks: Vec::new(),
-            optional: Vec::new(),
-            replaced: BTreeMap::new(),
-        };
+        let ids = Vec::from_iter(lessons.iter().map(|(id, _)| id));
+        let curriculum =
+            Curriculum::parse(&format!(r#"{{"units": [{{"id": "u", "lessons": {ids:?}}}]}}"#)).expect("valid");
         let owned = |ids: &[&str]| ids.iter().map(|id| (*id).to_owned()).collect();
         let all = lessons.iter().map(|(id, requires)| ((*id).to_owned(), owned(requires))).collect();
         let faults = curriculum.misplaced(lesson, &all);

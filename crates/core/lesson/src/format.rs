@@ -31,9 +31,8 @@ pub use parts::{Cluster, Hint, Move, Statement};
 pub use puzzle::{Button, FixChoice, Incident, PICTURES, ProgressCheck, Puzzle, Stake, StakeStyle};
 pub(crate) use puzzle_shape::check_picture;
 pub use repair::{PlantedBug, Repair};
-pub use shape::is_id;
-pub use shape::{MOVES_MAX, quoted};
-pub(crate) use shape::{STEPS_MAX, check_id};
+pub use shape::{MOVES_MAX, is_id, quoted};
+pub(crate) use shape::{STEPS_MAX, check_count, check_id};
 pub use step::{BudgetItem, Frame, Mode, Note, Outcome, Step, StepSearch, StepTask, Variation, WrongSolution};
 
 /// The version of the format that this code reads.

@@ -9,7 +9,7 @@ use quorum_kernel::{CompactSort, Text};
 use serde::Deserialize;
 
 use crate::{
-    format::{FORMAT, LessonFault, check_id, quoted, unreadable},
+    format::{FORMAT, LessonFault, check_count, check_id, quoted, unreadable},
     prose::{Block, Inline, Prose, Section},
 };
 
@@ -120,7 +120,7 @@ impl Glossary {
             let problem = Text::new("json-format").with("format", self.format).with("reads", FORMAT);
             return Err(LessonFault::new("format", problem));
         }
-        check_count("terms", self.terms.len(), TERMS_MAX)?;
+        check_count("terms", 1, TERMS_MAX, self.terms.len())?;
         let mut seen = BTreeSet::new();
         for (index, term) in self.terms.iter().enumerate() {
             let at = |name: &str| format!("terms[{index}].{name}");
@@ -131,13 +131,13 @@ impl Glossary {
             check_length(&at("term"), &term.term)?;
             check_length(&at("definition"), &term.definition)?;
             for (name, list) in [("forms", &term.forms), ("except", &term.except)] {
-                check_count(&at(name), list.len().max(1), LIST_MAX)?;
+                check_count(&at(name), 1, LIST_MAX, list.len().max(1))?;
                 for (n, form) in list.iter().enumerate() {
                     check_length(&at(&format!("{name}[{n}]")), form)?;
                 }
             }
             for (name, list) in [("lessons", &term.lessons), ("only-in", &term.only_in)] {
-                check_count(&at(name), list.len().max(1), LIST_MAX)?;
+                check_count(&at(name), 1, LIST_MAX, list.len().max(1))?;
                 for (n, lesson) in list.iter().enumerate() {
                     check_id(&at(&format!("{name}[{n}]")), lesson)?;
                 }
@@ -175,11 +175,6 @@ impl Glossary {
         }
         self.terms.iter().zip(marker.marked).filter(|(_, is_marked)| *is_marked).map(|(term, _)| term.clone()).collect()
     }
-}
-
-fn check_count(place: &str, n: usize, max: usize) -> Result<(), LessonFault> {
-    let problem = || Text::new("json-between").with("min", 1_u32).with("max", max).with("n", n);
-    if (1..=max).contains(&n) { Ok(()) } else { Err(LessonFault::new(place, problem())) }
 }
 
 fn check_length(place: &str, text: &str) -> Result<(), LessonFault> {

@@ -44,7 +44,7 @@ pub struct Prose {
 }
 
 /// The text of one step.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Section {
     /// The step's ID.
     pub id: String,

@@ -172,21 +172,17 @@ impl Definitions {
         let (name, content) = kind.get("properties")?.as_object()?.iter().next()?;
         let content = self.follow(content);
         let fields = content.get("properties").and_then(Value::as_object);
-        let is_required = |name: &str| {
-            let required = content.get("required").and_then(Value::as_array);
-            required.is_some_and(|required| required.iter().any(|field| field == name))
-        };
+        let is_required = |name: &str| content["required"].as_array().is_some_and(|all| all.contains(&json!(name)));
         let argument = |(name, schema): (&String, &Value)| ArgumentDoc {
             name: name.clone(),
             about: description(schema),
             takes: self.describe_value(schema),
             is_required: is_required(name),
         };
-        let is_object = content.get("type").is_some_and(|kind| kind == "object");
         Some(PredicateDoc {
             name: name.clone(),
             about: description(kind),
-            takes: (!is_object).then(|| self.describe_value(content)),
+            takes: (content["type"] != "object").then(|| self.describe_value(content)),
             arguments: fields.into_iter().flatten().map(argument).collect(),
         })
     }
@@ -199,8 +195,7 @@ impl Definitions {
             return words.collect::<Vec<_>>().join(" | ");
         }
         if let Some(any) = schema.get("oneOf").or_else(|| schema.get("anyOf")).and_then(Value::as_array) {
-            let words = any.iter().filter_map(|one| one.get("const").and_then(Value::as_str));
-            let words: Vec<_> = words.collect();
+            let words: Vec<_> = any.iter().filter_map(|one| one["const"].as_str()).collect();
             // An optional value is either its own type or `null`.
             let first = any.iter().find(|one| one.get("type").is_none_or(|kind| kind != "null"));
             return match first {
@@ -209,12 +204,8 @@ impl Definitions {
                 _ => "a predicate".to_owned(),
             };
         }
-        let kinds: Vec<_> = match schema.get("type") {
-            Some(Value::Array(kinds)) => kinds.iter().filter_map(Value::as_str).collect(),
-            kind => kind.and_then(Value::as_str).into_iter().collect(),
-        };
-        let kind = kinds.iter().find(|kind| **kind != "null").copied().unwrap_or_default();
-        match kind {
+        let kinds = schema["type"].as_array().into_iter().flatten().chain([&schema["type"]]);
+        match kinds.filter_map(Value::as_str).find(|kind| *kind != "null").unwrap_or_default() {
             "integer" => "a whole number".to_owned(),
             "boolean" => "true | false".to_owned(),
             "string" if schema.get("pattern") == NodeId::json_schema(&mut generator()).get("pattern") => {

@@ -11,7 +11,7 @@ use quorum_kernel::Text;
 use super::{
     Frame, Lesson, LessonFault, Statement, Step, StepTask,
     board_words::words,
-    shape::{ANSWERS_MAX, ASIDES_MAX, CheckResult, MOVES_MAX, check_id, check_ids, check_predicate, out_of_range},
+    shape::{ANSWERS_MAX, ASIDES_MAX, CheckResult, MOVES_MAX, check_count, check_id, check_ids, check_predicate},
     variation::VARIATIONS_MAX,
 };
 use crate::prose::ExpectedSection;
@@ -189,10 +189,6 @@ fn check_other_positions(level: &Level, place: &str) -> CheckResult {
         check_count(&at(&format!("variations[{index}].start")), 0, MOVES_MAX, variation.start.len())?;
         check_count(&at(&format!("variations[{index}].reasons")), 0, ANSWERS_MAX, variation.reasons.len())
     })
-}
-
-fn check_count(place: &str, min: usize, max: usize, count: usize) -> CheckResult {
-    if (min..=max).contains(&count) { Ok(()) } else { Err(LessonFault::new(place, out_of_range(min, max, count))) }
 }
 
 fn check_position(place: &str, start: &[String], verbs: &Verbs) -> CheckResult {

@@ -6,7 +6,7 @@ use quorum_kernel::{Arg, NodeId, Options, Program, Text};
 use quorum_sim::{Scenario, ScriptedAction};
 use serde::{Deserialize, Serialize};
 
-use super::{Lesson, LessonFault, Move, StepTask, quoted, shape::out_of_range};
+use super::{Lesson, LessonFault, Move, StepTask, quoted, shape::check_count};
 
 /// The maximum number of other protocols. Five clusters fit on a screen.
 const COMPARISONS_MAX: usize = 4;
@@ -38,16 +38,13 @@ pub struct Comparison {
 impl Comparison {
     /// The scenario for this protocol: the same clients, seed, network, clocks and script as in the lesson's own run.
     pub fn scenario(&self, own: &Scenario) -> Scenario {
+        let translate = |line: &ScriptedAction| ScriptedAction { action: self.translate(&line.action), ..line.clone() };
         Scenario {
             protocol: self.protocol.clone(),
             servers: self.servers.unwrap_or(own.servers),
             mutant: None,
             options: self.options.clone(),
-            script: own
-                .script
-                .iter()
-                .map(|line| ScriptedAction { action: self.translate(&line.action), ..line.clone() })
-                .collect(),
+            script: own.script.iter().map(translate).collect(),
             ..own.clone()
         }
     }
@@ -101,31 +98,22 @@ impl Lesson {
     /// Checks the list of other protocols. If there are any, only a puzzle can have actions: the other runs repeat a
     /// learner's moves, but the check doesn't play them there.
     pub(super) fn check_comparisons(&self) -> Result<(), LessonFault> {
-        if self.comparisons.len() > COMPARISONS_MAX {
-            return Err(LessonFault::new("beside", out_of_range(0, COMPARISONS_MAX, self.comparisons.len())));
-        }
+        check_count("beside", 0, COMPARISONS_MAX, self.comparisons.len())?;
         for (index, comparison) in self.comparisons.iter().enumerate() {
             let at = |name: &str| format!("beside[{index}].{name}");
             let others = self.comparisons[..index].iter().map(|other| &other.protocol).chain([&self.scenario.protocol]);
             if others.into_iter().any(|other| *other == comparison.protocol) {
-                return Err(LessonFault::new(
-                    at("protocol"),
-                    Text::new("json-twice").with("id", comparison.protocol.as_str()),
-                ));
+                let problem = Text::new("json-twice").with("id", comparison.protocol.as_str());
+                return Err(LessonFault::new(at("protocol"), problem));
             }
-            if comparison.requests.len() > REQUESTS_MAX {
-                return Err(LessonFault::new(at("requests"), out_of_range(0, REQUESTS_MAX, comparison.requests.len())));
-            }
+            check_count(&at("requests"), 0, REQUESTS_MAX, comparison.requests.len())?;
         }
         for (index, step) in self.steps.iter().enumerate().filter(|_| !self.comparisons.is_empty()) {
             let has_actions = |moves: &[Move]| moves.iter().any(|one| matches!(one, Move::Act(_)));
             let own = step.frame.start.as_deref().is_some_and(has_actions)
                 || step.frame.puzzle.is_none() && step.script().is_some_and(|(_, moves)| has_actions(moves));
             if own || matches!(step.ask, StepTask::Break { .. } | StepTask::Search { .. }) {
-                return Err(LessonFault::new(
-                    format!("steps[{index}].{}", step.kind()),
-                    Text::new("json-comparison-actions"),
-                ));
+                return Err(LessonFault::new(self.place_of(index), Text::new("json-comparison-actions")));
             }
         }
         Ok(())

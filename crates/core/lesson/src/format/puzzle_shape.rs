@@ -4,7 +4,7 @@ use quorum_kernel::{Arg, Text};
 
 use super::{
     Hint, Incident, Lesson, LessonFault, Mode, PICTURES, Puzzle, SPAN_MS_MAX, Stake, Step, StepTask,
-    shape::{ASIDES_MAX, CheckResult, STEPS_MAX, check_id, check_ids, check_predicate, out_of_range, quoted},
+    shape::{ASIDES_MAX, CheckResult, STEPS_MAX, check_count, check_id, check_ids, check_predicate, quoted},
 };
 
 /// More stakes than this don't fit on a phone.
@@ -122,8 +122,4 @@ pub(crate) fn check_picture(place: &str, picture: &str) -> CheckResult {
     }
     let known: Arg = PICTURES.into_iter().collect();
     Err(LessonFault::new(place, Text::new("json-picture").with("id", quoted(picture)).with("known", known)))
-}
-
-fn check_count(place: &str, min: usize, max: usize, count: usize) -> CheckResult {
-    if (min..=max).contains(&count) { Ok(()) } else { Err(LessonFault::new(place, out_of_range(min, max, count))) }
 }

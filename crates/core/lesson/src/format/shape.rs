@@ -35,8 +35,9 @@ fn fault(place: &str, problem: Text) -> LessonFault {
     LessonFault::new(place, problem)
 }
 
-pub(super) fn out_of_range(min: usize, max: usize, n: usize) -> Text {
-    Text::new("json-between").with("min", min).with("max", max).with("n", n)
+pub(crate) fn check_count(place: &str, min: usize, max: usize, count: usize) -> CheckResult {
+    let problem = || Text::new("json-between").with("min", min).with("max", max).with("n", count);
+    if (min..=max).contains(&count) { Ok(()) } else { Err(fault(place, problem())) }
 }
 
 /// Shortens text from a file so that an error can quote it.
@@ -52,9 +53,7 @@ impl Lesson {
     /// Checks everything but the content of the steps.
     pub(super) fn check_outline(&self) -> CheckResult {
         check_id("id", &self.id)?;
-        if !(1..=240).contains(&self.minutes) {
-            return Err(fault("minutes", out_of_range(1, 240, self.minutes as usize)));
-        }
+        check_count("minutes", 1, 240, self.minutes as usize)?;
         if self.requires.len() > REQUIRES_MAX {
             let problem = Text::new("json-many-lessons").with("n", self.requires.len()).with("max", REQUIRES_MAX);
             return Err(fault("requires", problem));
@@ -62,9 +61,7 @@ impl Lesson {
         for (index, id) in self.requires.iter().enumerate() {
             check_id(&format!("requires[{index}]"), id)?;
         }
-        if self.steps.is_empty() || self.steps.len() > STEPS_MAX {
-            return Err(fault("steps", out_of_range(1, STEPS_MAX, self.steps.len())));
-        }
+        check_count("steps", 1, STEPS_MAX, self.steps.len())?;
         for (index, step) in self.steps.iter().enumerate() {
             let place = self.place_of(index);
             check_id(&format!("{place}.id"), step.id())?;
@@ -176,10 +173,7 @@ impl StepTask {
                 let servers = repair.iter().flat_map(|repair| &repair.bugs).flat_map(|bug| &bug.file);
                 for (id, weight) in partial_credit.iter().flatten() {
                     check_id(&at("partial-credit"), id)?;
-                    if *weight > WEIGHT_MAX {
-                        let problem = out_of_range(0, WEIGHT_MAX as usize, *weight as usize);
-                        return Err(fault(&at(&format!("partial-credit.{id}")), problem));
-                    }
+                    check_count(&at(&format!("partial-credit.{id}")), 0, WEIGHT_MAX as usize, *weight as usize)?;
                 }
                 // The names become paths and addresses.
                 let is_valid = |name: &&String| name.strip_suffix(".js").is_some_and(is_id);
@@ -257,9 +251,7 @@ pub(super) fn check_ids<'a>(
     count: core::ops::RangeInclusive<usize>,
     ids: impl ExactSizeIterator<Item = &'a str>,
 ) -> CheckResult {
-    if !count.contains(&ids.len()) {
-        return Err(fault(place, out_of_range(*count.start(), *count.end(), ids.len())));
-    }
+    check_count(place, *count.start(), *count.end(), ids.len())?;
     let mut seen = Vec::new();
     for (index, id) in ids.enumerate() {
         let place = format!("{place}[{index}]{field}");

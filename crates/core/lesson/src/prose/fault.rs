@@ -116,8 +116,6 @@ impl fmt::Display for ProseProblem {
     }
 }
 
-impl core::error::Error for ProseProblem {}
-
 impl ProseFault {
     /// What is wrong and how to fix it.
     pub fn text(&self) -> Text {

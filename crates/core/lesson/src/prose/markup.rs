@@ -111,12 +111,7 @@ enum Open {
 
 /// Reads Markdown into blocks. `first_line` is the line in the file where `markdown` begins.
 pub(super) fn blocks(markdown: &str, first_line: u32, findings: &mut Findings) -> Vec<Block> {
-    let mut reader = Reader {
-        stack: vec![Open::Blocks(Vec::new())],
-        too_deep_reported: false,
-        faults: Vec::new(),
-        targets: Vec::new(),
-    };
+    let mut reader = Reader { stack: vec![Open::Blocks(Vec::new())], ..Reader::default() };
     let events = Parser::new_ext(markdown, Options::empty()).into_offset_iter();
     let (mut counted, mut line) = (0, first_line);
     for (event, range) in TextMergeWithOffset::new(events) {
@@ -149,6 +144,7 @@ fn lines_in(text: &str) -> u32 {
     u32::try_from(text.matches('\n').count()).unwrap_or(u32::MAX)
 }
 
+#[derive(Default)]
 struct Reader {
     stack: Vec<Open>,
     /// Whether the text is nested too deeply, so that it's only reported once.

@@ -183,17 +183,7 @@ impl RawSection {
             }),
             id: self.id,
             line: self.line,
-            goal: Vec::new(),
-            question: None,
-            button: None,
-            hint: Vec::new(),
-            hints: Vec::new(),
-            notes: Vec::new(),
-            misses: Vec::new(),
-            names: Names::default(),
-            incident: Vec::new(),
-            then: Vec::new(),
-            rule: Vec::new(),
+            ..Section::default()
         };
         for (name, line, chunk) in self.parts {
             if chunk.text.trim().is_empty() {

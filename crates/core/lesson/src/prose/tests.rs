@@ -56,6 +56,10 @@ fn broken(from: &str, to: &str) -> Vec<String> {
     problems(&GOOD.replacen(from, to, 1))
 }
 
+fn words(text: &str) -> Inline {
+    Inline::Text(text.to_owned())
+}
+
 #[test]
 fn answers_and_names_can_have_any_bullet() {
     let text = GOOD.replace("#### Goal", "#### Names\n- (c1) Café\n\n#### Goal");
@@ -78,7 +82,7 @@ fn a_file_becomes_sections_and_parts() {
     let Some(Block::Paragraph(first)) = section.body.first() else { panic!("the body starts with a paragraph") };
     assert_eq!(first[0], Inline::Node("n3".parse().expect("a node")));
     assert_eq!(first[2], Inline::Kind("RequestVote".to_owned()));
-    assert_eq!(first[4], Inline::Emphasis(vec![Inline::Text("all".to_owned())]));
+    assert_eq!(first[4], Inline::Emphasis(vec![words("all")]));
     assert!(matches!(&section.body[1], Block::List { numbered: false, items } if items.len() == 2));
     assert!(!section.goal.is_empty() && !section.hint.is_empty() && !section.then.is_empty());
 }
@@ -91,18 +95,10 @@ fn answers_keep_their_text_and_explanation() {
     assert_eq!(ids, ["n3", "nobody"]);
     let n3 = question.choice("n3").expect("the answer is there");
     let Some(Block::Paragraph(text)) = n3.text.first() else { panic!("a paragraph") };
-    assert_eq!(
-        text.last(),
-        Some(&Inline::Text("is on its way.".to_owned())),
-        "an answer can continue on the next line"
-    );
+    assert_eq!(text.last(), Some(&words("is on its way.")), "an answer can continue on the next line");
     let Some(Block::Paragraph(why)) = n3.why.first() else { panic!("a paragraph") };
     assert!(why.iter().any(|part| matches!(part, Inline::Link { href, .. } if href.starts_with("https://raft"))));
-    assert_eq!(
-        why.last(),
-        Some(&Inline::Text("It says so.".to_owned())),
-        "an explanation can continue on the next line"
-    );
+    assert_eq!(why.last(), Some(&words("It says so.")), "an explanation can continue on the next line");
 }
 
 #[test]
@@ -143,11 +139,8 @@ fn each_error_names_its_line_and_a_fix() {
 
 /// What `GOOD` has to contain: the step `split`, with these answers.
 fn split(answers: [&str; 2]) -> ExpectedSection {
-    ExpectedSection {
-        step: "split".to_owned(),
-        answers: answers.map(str::to_owned).to_vec(),
-        ..ExpectedSection::default()
-    }
+    let answers = answers.map(str::to_owned).to_vec();
+    ExpectedSection { step: "split".to_owned(), answers, ..ExpectedSection::default() }
 }
 
 fn check(markdown: &str, steps: &[ExpectedSection]) -> Vec<String> {
@@ -206,15 +199,8 @@ fn faulty_parts_are_left_out_and_the_rest_is_read() {
     let bad = GOOD.replacen("Count.", "See [the *fine* paper](javascript:alert(1)) or [[x3]].", 1);
     let (prose, problems) = Prose::read(&bad).expect("it has a title");
     assert_eq!(problems.len(), 2, "{problems:#?}");
-    let words = |text: &str| Inline::Text(text.to_owned());
-    let expected = [
-        words("See "),
-        words("the "),
-        Inline::Emphasis(vec![words("fine")]),
-        words(" paper"),
-        words(" or "),
-        words("."),
-    ];
+    let fine = Inline::Emphasis(vec![words("fine")]);
+    let expected = [words("See "), words("the "), fine, words(" paper"), words(" or "), words(".")];
     assert_eq!(prose.sections[0].hint, [Block::Paragraph(expected.to_vec())]);
     assert!(Prose::parse(&bad).is_err(), "strict parsing rejects the file");
     assert!(Prose::read("## no title\n### T\n").is_err());
