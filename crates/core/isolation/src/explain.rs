@@ -131,14 +131,8 @@ impl History {
                 let index = index.unwrap_or(items.len().saturating_sub(1)).min(items.len());
                 let (from, to) = (index.saturating_sub(ITEMS_SHOWN), items.len().min(index + ITEMS_SHOWN + 1));
                 let shown = Vec::from_iter(items[from..to].iter().map(name)).join(" ");
-                (
-                    "r",
-                    format!(
-                        "[{}{shown}{}]",
-                        if from > 0 { "… " } else { "" },
-                        if to < items.len() { " …" } else { "" }
-                    ),
-                )
+                let (before, after) = (if from > 0 { "… " } else { "" }, if to < items.len() { " …" } else { "" });
+                ("r", format!("[{before}{shown}{after}]"))
             }
             Step::Read(..) => ("r", name(&newest)),
             Step::Write(key, _) => (if self.is_list(*key) { "append" } else { "w" }, name(&newest)),

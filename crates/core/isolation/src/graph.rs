@@ -17,6 +17,7 @@ pub struct Arrow {
     pub choice: Option<u32>,
 }
 
+#[derive(Default)]
 pub struct Graph {
     pub incoming: Vec<Vec<Arrow>>,
     /// The nodes, once they're sorted.
@@ -32,14 +33,7 @@ pub struct Graph {
 
 impl Graph {
     pub fn new(nodes: usize) -> Self {
-        Self {
-            incoming: vec![Vec::new(); nodes],
-            order: Vec::new(),
-            rank: Vec::new(),
-            steps: 0,
-            visits: Vec::new(),
-            walk: 0,
-        }
+        Self { incoming: vec![Vec::new(); nodes], ..Self::default() }
     }
 
     pub fn add_node(&mut self) -> u32 {

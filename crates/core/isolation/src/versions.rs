@@ -182,11 +182,8 @@ impl<'a> Versions<'a> {
                         if let Some((other, its)) = rival.filter(|(other, _)| *other != at) {
                             let miss =
                                 |from, to, new| Edge { from, to, dependency: Dependency::ReadWrite(previous, new) };
-                            return Err(Anomaly::of_cycle(
-                                history,
-                                vec![miss(other, at, value), miss(at, other, its)],
-                                false,
-                            ));
+                            let cycle = vec![miss(other, at, value), miss(at, other, its)];
+                            return Err(Anomaly::of_cycle(history, cycle, false));
                         }
                     }
                 }

@@ -18,10 +18,7 @@ impl OpenRun {
             | Command::Seek { .. }
             | Command::SeekTime { .. }
             | Command::Back
-                if self.player.as_ref().is_some_and(Player::awaits_answer) =>
-            {
-                Ok(())
-            }
+                if self.player.as_ref().is_some_and(Player::awaits_answer) => {}
             Command::Open(_)
             | Command::OpenComparison(_)
             | Command::OpenLesson(_)
@@ -31,91 +28,64 @@ impl OpenRun {
             | Command::Log
             | Command::Attempt
             | Command::DeclaredSearch { .. }
-            | Command::StepSearch => Ok(()),
-            Command::Show { json, property } => self.show(&json, property.as_deref()),
+            | Command::StepSearch => {}
+            Command::Show { json, property } => self.show(&json, property.as_deref())?,
             Command::SearchEnded { step, search_result } => {
                 if let Some(player) = &mut self.player {
                     player.search_ended(&step, search_result);
                 }
-                Ok(())
             }
-            Command::SetCode(code) => self.set_code(&code),
-            Command::SetVariant(_) if self.player.is_some() => Ok(()),
-            Command::SetVariant(mutant) => self.set_variant(mutant),
+            Command::SetCode(code) => self.set_code(&code)?,
+            Command::SetVariant(_) if self.player.is_some() => {}
+            Command::SetVariant(mutant) => self.set_variant(mutant)?,
             Command::TestsEnded { step, failed } => {
                 if let Some(player) = &mut self.player {
                     player.tests_ended(&step, failed);
                 }
-                Ok(())
             }
-            Command::Look => {
-                // In the meantime, the page may have stored the black box of another run.
-                self.last_black_box = None;
-                Ok(())
-            }
-            Command::Manual { on } => {
-                self.manual = on;
-                Ok(())
-            }
-            Command::Forward => self.forward().map(|_| ()),
+            // In the meantime, the page may have stored the black box of another run.
+            Command::Look => self.last_black_box = None,
+            Command::Manual { on } => self.manual = on,
+            Command::Forward => _ = self.forward()?,
             Command::Back => {
                 self.seek(self.history.index().saturating_sub(1));
-                self.observe()
+                self.observe()?;
             }
-            Command::Advance { to_us } => self.advance(to_us),
+            Command::Advance { to_us } => self.advance(to_us)?,
             Command::Seek { event } => {
                 self.seek(event);
-                self.observe()
+                self.observe()?;
             }
             Command::SeekTime { to_us } => {
                 self.history.seek_time(to_us);
                 self.replay_last_event();
-                self.observe()
+                self.observe()?;
             }
             Command::Branch { id } => {
                 if !self.history.go(id as usize) {
                     return Err(Problem::detail("problem-branch", id));
                 }
                 self.seek(self.history.len());
-                self.observe()
+                self.observe()?;
             }
             // The button's action would be impossible afterwards, so doing it manually counts as a press.
-            Command::Act { label } if self.is_button_action(&label) => self.lesson(Command::Go),
-            Command::Act { label } => self.act(&label),
-            Command::Follow { manual_actions, to_us } => self.follow(manual_actions, to_us),
-            Command::Why { event } => self.explanations.ask_why(&self.history, event, None),
-            Command::WhyFalse { property } => self.ask_why_false(&property),
-            Command::Without { event } => self.ask_without(event),
-            Command::Recall { event } => {
-                self.recalled = event.filter(|event| *event <= self.history.index());
-                Ok(())
-            }
-            Command::Rules { shown } => {
-                self.shows_rules = shown && !self.history.protocol().rules.is_empty();
-                Ok(())
-            }
-            Command::ShowCards => {
-                self.shows_cards = true;
-                Ok(())
-            }
-            Command::DismissExplanation => {
-                self.explanations.dismiss();
-                Ok(())
-            }
+            Command::Act { label } if self.is_button_action(&label) => self.lesson(Command::Go)?,
+            Command::Act { label } => self.act(&label)?,
+            Command::Follow { manual_actions, to_us } => self.follow(manual_actions, to_us)?,
+            Command::Why { event } => self.explanations.ask_why(&self.history, event, None)?,
+            Command::WhyFalse { property } => self.ask_why_false(&property)?,
+            Command::Without { event } => self.ask_without(event)?,
+            Command::Recall { event } => self.recalled = event.filter(|event| *event <= self.history.index()),
+            Command::Rules { shown } => self.shows_rules = shown && !self.history.protocol().rules.is_empty(),
+            Command::ShowCards => self.shows_cards = true,
+            Command::DismissExplanation => self.explanations.dismiss(),
             Command::Inspect { node } => {
-                self.inspected = node.filter(|id| self.history.run().world().members().index(*id).is_some());
-                Ok(())
+                self.inspected = node.filter(|id| self.history.run().world().members().index(*id).is_some())
             }
-            Command::View { id } => {
-                self.view = id;
-                Ok(())
-            }
-            Command::Diagram(options) => {
-                self.diagram.set(options, &self.history);
-                Ok(())
-            }
-            Command::StartAt { index } => self.start_at(index as usize),
-            Command::Reset { seed } => self.reset(&seed),
+            Command::View { id } => self.view = id,
+            Command::Diagram(options) => self.diagram.set(options, &self.history),
+            Command::StartAt { index } => self.start_at(index as usize)?,
+            Command::Reset { seed } => self.reset(&seed)?,
             lesson @ (Command::Step { .. }
             | Command::Choose { .. }
             | Command::Go
@@ -124,8 +94,9 @@ impl OpenRun {
             | Command::RestoreAttack(_)
             | Command::ReplayAttack { .. }
             | Command::Solve
-            | Command::Demonstrate) => self.lesson(lesson),
+            | Command::Demonstrate) => self.lesson(lesson)?,
         }
+        Ok(())
     }
 
     pub fn scene(&mut self) -> Scene {

@@ -3,14 +3,14 @@
 use quorum_kernel::{Program, Text};
 use quorum_sim::{LabeledAction, Scenario};
 
-use crate::{Problem, open_run::OpenRun};
+use crate::{Problem, open_run::OpenRun, problem::bad_scenario};
 
 impl OpenRun {
     /// Repeats the run with these variants, and keeps the cursor's time.
     pub(crate) fn set_variant(&mut self, mutant: Option<String>) -> Result<(), Problem> {
         let (old, at) = (&self.history, self.history.at());
         let new = old.rerun(Scenario { mutant, ..Scenario::clone(old.run().scenario()) });
-        self.replace_history(new.map_err(|error| Problem::because("problem-scenario", error.text()))?);
+        self.replace_history(new.map_err(bad_scenario)?);
         self.history.seek_time(at);
         self.seek(self.history.index());
         Ok(())
@@ -24,7 +24,7 @@ impl OpenRun {
         };
         let program = Some(Program { contract: program.contract, code: code.into() });
         let new = old.rerun(Scenario { program, ..Scenario::clone(old.run().scenario()) });
-        let new = new.map_err(|error| Problem::because("problem-scenario", error.text()))?;
+        let new = new.map_err(bad_scenario)?;
         // Until a message is delivered, there's nothing that the learner could compare.
         let has_begun = old.events_of(old.branch()).any(|event| matches!(event.action, LabeledAction::Deliver(_)));
         let (cursor, message) = match new.first_difference_to(old) {

@@ -11,7 +11,7 @@ use crate::{
     explanations::Explanations,
     manual_action::is_manual,
     operations::Operations,
-    problem::{refused, script},
+    problem::{bad_scenario, refused, script},
     timeline::Marks,
 };
 
@@ -76,8 +76,7 @@ impl OpenRun {
         lesson: Option<BoundLesson>,
         saved: &SavedProgress,
     ) -> Result<Self, Problem> {
-        let history =
-            History::of(protocol, scenario).map_err(|error| Problem::because("problem-scenario", error.text()))?;
+        let history = History::of(protocol, scenario).map_err(bad_scenario)?;
         let mut open_run = Self::of(history, lesson, saved);
         open_run.open_step(0)?;
         Ok(open_run)
@@ -182,10 +181,7 @@ impl OpenRun {
     }
 
     fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
-        self.replace_history(
-            History::of(self.history.protocol(), scenario)
-                .map_err(|error| Problem::because("problem-scenario", error.text()))?,
-        );
+        self.replace_history(History::of(self.history.protocol(), scenario).map_err(bad_scenario)?);
         Ok(())
     }
 

@@ -2,7 +2,7 @@
 
 use quorum_play::ScriptError;
 use quorum_scene_model::Problem;
-use quorum_sim::ActionError;
+use quorum_sim::{ActionError, BadScenario};
 
 pub(crate) fn refused(why: ActionError) -> Problem {
     Problem::because("problem-refused", why.text())
@@ -10,4 +10,8 @@ pub(crate) fn refused(why: ActionError) -> Problem {
 
 pub(crate) fn script(why: ScriptError) -> Problem {
     Problem::because("problem-script", why.text())
+}
+
+pub(crate) fn bad_scenario(why: BadScenario) -> Problem {
+    Problem::because("problem-scenario", why.text())
 }

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Action, ClockSlip, NodeId, Refusal, Step, Timing};
 
-use crate::{ActionError, Flight, FlightName, History, LabeledAction, LinkEnds, Micros, Run, Runnable, TICK_US};
+use crate::{ActionError, FlightName, History, LabeledAction, LinkEnds, Micros, Run, Runnable, TICK_US};
 
 /// How much time passes before an action that has no due time.
 const GAP_US: Micros = 1_000;
@@ -79,15 +79,8 @@ impl<P: Runnable> Run<P> {
     /// If there's no such message, or if the action has no label, such as a tick.
     pub fn labeled_action_for(&self, action: &Action<P>) -> Result<(LabeledAction<P>, Option<Micros>), ActionError> {
         let flight = |from: NodeId, to: NodeId, message: &P::Message| {
-            let mut first: Option<&Flight<P::Message>> = None;
-            for flight in self.flights() {
-                if (flight.name.from, flight.name.to, &flight.message) == (from, to, message)
-                    && first.is_none_or(|first| (flight.sent, flight.name) < (first.sent, first.name))
-                {
-                    first = Some(flight);
-                }
-            }
-            let found = first.map(|flight| (flight.name, flight.due));
+            let same = self.flights().filter(|it| (it.name.from, it.name.to, &it.message) == (from, to, message));
+            let found = same.min_by_key(|flight| (flight.sent, flight.name)).map(|flight| (flight.name, flight.due));
             found.ok_or(ActionError::Kernel(Refusal::NotInFlight { from, to }))
         };
         let named = |from, to, message, make: fn(FlightName) -> LabeledAction<P>| {

@@ -278,11 +278,7 @@ impl<P: Runnable> History<P> {
             self.branch = branch;
             return Ok(());
         }
-        if self.branches.len() >= BRANCHES_MAX {
-            return Err(ActionError::Full);
-        }
-        self.fork();
-        Ok(())
+        self.fork()
     }
 
     /// If any manual action lies ahead on this branch, starts a new one, so that the action doesn't happen again.
@@ -290,11 +286,7 @@ impl<P: Runnable> History<P> {
         if self.events_of(self.branch).skip(self.index as usize).all(|event| event.origin != Origin::Manual) {
             return Ok(());
         }
-        if self.branches.len() >= BRANCHES_MAX {
-            return Err(ActionError::Full);
-        }
-        self.fork();
-        Ok(())
+        self.fork()
     }
 
     /// The branches that are the same up to the cursor and have events after it.
@@ -306,7 +298,10 @@ impl<P: Runnable> History<P> {
     }
 
     /// Starts an empty branch at the cursor, and moves the cursor there.
-    fn fork(&mut self) {
+    fn fork(&mut self) -> Result<(), ActionError> {
+        if self.branches.len() >= BRANCHES_MAX {
+            return Err(ActionError::Full);
+        }
         let parent = self.owning_branch(self.branch, self.index);
         let keyframes = vec![(self.index, self.run.clone())];
         let from = self.run.now();
@@ -314,6 +309,7 @@ impl<P: Runnable> History<P> {
         let parent = Some((parent, self.index));
         self.branches.push(Branch { parent, from, events: Vec::new(), eras, without: None, keyframes });
         self.branch = self.branches.len() - 1;
+        Ok(())
     }
 
     /// Performs the next recorded event of the current branch again.
@@ -549,7 +545,7 @@ impl<P: Runnable> History<P> {
         let mut trace = Trace::default();
         attempt.perform(self.at, &action, Origin::Manual, &mut trace)?;
         if self.index < self.len() {
-            self.fork();
+            self.fork()?;
         }
         self.is_in_time_order &= self.run.next_due().is_none_or(|(due, ..)| due >= self.at);
         (self.run, self.trace) = (attempt, trace);

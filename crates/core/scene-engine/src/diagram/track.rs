@@ -268,12 +268,8 @@ mod tests {
 
     fn message(ordinal: u32, look: Look, status: MessageStatus) -> MessageChange {
         let [from, to] = [1, 2].map(NodeId::server);
-        MessageChange {
-            name: FlightName { from, to, kind: quorum_kernel::Kind(0), copy: 0, ordinal },
-            look,
-            tag: None,
-            status,
-        }
+        let name = FlightName { from, to, kind: quorum_kernel::Kind(0), copy: 0, ordinal };
+        MessageChange { name, look, tag: None, status }
     }
 
     fn add(track: &mut Track, at: Micros, kind: EventKind, messages: &[MessageChange]) {
@@ -314,12 +310,8 @@ mod tests {
     fn hidden_messages_take_no_space_with_the_events_that_only_move_them() {
         let mut track = Track::new(HOP, vec![HEARTBEAT], &[]);
         add(&mut track, 0, EventKind::Routine, &[message(1, HEARTBEAT, MessageStatus::Sent)]);
-        add(
-            &mut track,
-            HOP,
-            EventKind::Routine,
-            &[message(1, HEARTBEAT, MessageStatus::Delivered), message(2, VOTE, MessageStatus::Sent)],
-        );
+        let answered = [message(1, HEARTBEAT, MessageStatus::Delivered), message(2, VOTE, MessageStatus::Sent)];
+        add(&mut track, HOP, EventKind::Routine, &answered);
         add(&mut track, 2 * HOP, EventKind::Routine, &[message(2, VOTE, MessageStatus::Lost(LossReason::Cut))]);
         add(&mut track, 3 * HOP, EventKind::Routine, &[]);
         assert_eq!(track.drawn(), [2, 3, 4], "an event that sends something visible stays");
