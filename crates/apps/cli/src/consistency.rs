@@ -48,10 +48,7 @@ pub fn consistency(args: &Consistency) -> Result<Outcome> {
     }
     let judgments = judgments(&file, &parts, args.steps).with_context(|| args.history.file.display().to_string())?;
     if args.json {
-        println!(
-            "{}",
-            serde_json::to_string_pretty(&judgments.iter().map(|judged| as_json(&file, judged)).collect::<Value>())?
-        );
+        println!("{:#}", judgments.iter().map(|judged| as_json(&file, judged)).collect::<Value>());
     } else {
         judgments.iter().for_each(|(model, judgment)| println!("{model:<21}{}", describe(model, judgment, &file)));
         if let (_, Judgment::Forbidden(at)) = judgments[0] {

@@ -67,11 +67,8 @@ impl Contents {
                     contents.sent.push(SentMessage { message: name, content: json(&(protocol.message_json)(message)) });
                 }
                 TraceEvent::Wrote { node, write, forced } => {
-                    contents.written.push(DiskWrite {
-                        node: node.to_string(),
-                        forced: *forced,
-                        change: json(&(protocol.write_json)(write)),
-                    });
+                    let change = json(&(protocol.write_json)(write));
+                    contents.written.push(DiskWrite { node: node.to_string(), forced: *forced, change });
                 }
                 _ => {}
             }

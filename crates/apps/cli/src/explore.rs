@@ -15,7 +15,7 @@ use quorum_checker::{
 };
 use quorum_dispatch::{begin, declared};
 use quorum_kernel::{Bounds, Budget, Fault, Method, Timing};
-use quorum_protocols::{IDS, jobs};
+use quorum_protocols::jobs;
 use quorum_scene::i18n::say;
 use quorum_sim::Recording;
 
@@ -218,9 +218,7 @@ fn job_error(error: BadSearchJob) -> anyhow::Error {
 impl Explore {
     /// The search that the protocol declares, changed by the options given here.
     fn job(&self) -> Result<SearchJob> {
-        if !IDS.contains(&self.protocol.as_str()) {
-            bail!("there’s no protocol `{}`. Available protocols: {}", self.protocol, IDS.join(", "));
-        }
+        crate::any_protocol::listed(&self.protocol)?;
         let mut job =
             declared(&self.protocol, crate::scenario::joined(&self.mutant).as_deref(), SEED).map_err(job_error)?;
         self.change_start(&mut job)?;
@@ -368,8 +366,7 @@ fn print_run(found: &FoundViolation, out: &Path) -> Result<()> {
     for act in &found.recording.actions {
         println!("  {:>4}  {}", act.event, act.action);
     }
-    let json = serde_json::to_string_pretty(&found.recording)?;
-    crate::output::write(out, json)?;
+    crate::output::write(out, serde_json::to_string_pretty(&found.recording)?)?;
     println!("recording saved to {}. To replay it: quorum replay {}", out.display(), out.display());
     Ok(())
 }

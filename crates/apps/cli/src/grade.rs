@@ -157,13 +157,8 @@ fn grade_all(
     let grade = |(file, hand_in): HandInFile| {
         let edition = hand_in.as_ref().ok().and_then(|json| edition_of(&editions[0].0.id, json));
         let own = editions.iter().position(|(lesson, _)| Some(lesson.edition()) == edition).unwrap_or(0);
-        (
-            own,
-            GradedFile {
-                file,
-                grade: hand_in.and_then(|json| crate::any_protocol::grade(&editions[own].1, &json, grader, deadline)),
-            },
-        )
+        let grade = hand_in.and_then(|json| crate::any_protocol::grade(&editions[own].1, &json, grader, deadline));
+        (own, GradedFile { file, grade })
     };
     let (all, waiting) = (hand_ins.len(), Mutex::new(hand_ins.into_iter().enumerate()));
     let next = || waiting.lock().expect("no thread has failed").next();

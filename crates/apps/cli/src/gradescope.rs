@@ -63,15 +63,12 @@ pub fn autograder(Autograder { lesson, out, program }: Autograder) -> Result<Out
         (format!("lessons/{}/lesson.json", lesson.id), grader_copy(&bundle.json).into()),
     ];
     // The text has the titles for the results.
-    files.extend(
-        bundle.texts.get("en").map(|text| (format!("lessons/{}/en.md", lesson.id), without_comments(text).into())),
-    );
+    let english = bundle.texts.get("en").map(|text| without_comments(text));
+    files.extend(english.map(|text| (format!("lessons/{}/en.md", lesson.id), text.into())));
     for edition in 1..lesson.edition() {
         let Some(earlier) = source.edition(&lesson.id, edition) else { continue };
-        files.push((
-            format!("lessons/{}", edition_file(&lesson.id, edition)),
-            grader_copy(&earlier.bundle()?.json).into(),
-        ));
+        let copy = grader_copy(&earlier.bundle()?.json);
+        files.push((format!("lessons/{}", edition_file(&lesson.id, edition)), copy.into()));
     }
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in files {

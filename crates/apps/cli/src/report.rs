@@ -1,6 +1,6 @@
 //! Reports on runs, as text and as JSON.
 
-use quorum_kernel::{Mode, Verdict, hex, inspect};
+use quorum_kernel::{Mode, NodeId, Verdict, hex, inspect};
 use quorum_scene::i18n::say;
 use quorum_sim::{Event, History, Origin, ProtocolInfo, REQUESTS_ANSWERED, Run};
 use serde::Serialize;
@@ -112,21 +112,18 @@ impl Report {
     }
 }
 
-fn seconds(us: u64) -> f64 {
+pub fn seconds(us: u64) -> f64 {
     us as f64 / 1e6
 }
 
 fn line(protocol: &ProtocolInfo, index: u32, event: &Event) -> EventLine {
+    let note = |(node, note): &(NodeId, _)| say(&(protocol.describe_note)(note).with("node", *node));
     EventLine {
         index,
         time_us: event.at,
         label: protocol.label(&event.action),
         by_hand: event.origin == Origin::Manual,
-        notes: event
-            .notes
-            .iter()
-            .map(|(node, note)| say(&(protocol.describe_note)(note).with("node", *node)))
-            .collect(),
+        notes: event.notes.iter().map(note).collect(),
         contents: None,
     }
 }
@@ -163,24 +160,12 @@ fn tree(fields: &[inspect::Field]) -> serde_json::Value {
 }
 
 fn properties(run: &Run) -> Vec<PropertyLine> {
-    let answered = run.requests_answered().map(|Verdict { holds, detail }| PropertyLine {
-        id: REQUESTS_ANSWERED,
-        mode: "eventually",
-        holds,
-        detail: say(&detail),
-    });
-    run.verdicts()
-        .into_iter()
-        .map(|(property, verdict)| PropertyLine {
-            id: property.id,
-            mode: match property.mode {
-                Mode::Always => "always",
-                Mode::Eventually => "eventually",
-                Mode::Sometimes => "sometimes",
-            },
-            holds: verdict.holds,
-            detail: say(&verdict.detail),
-        })
-        .chain(answered)
-        .collect()
+    let line = |id, mode, Verdict { holds, detail }| PropertyLine { id, mode, holds, detail: say(&detail) };
+    let word = |mode| match mode {
+        Mode::Always => "always",
+        Mode::Eventually => "eventually",
+        Mode::Sometimes => "sometimes",
+    };
+    let own = run.verdicts().into_iter().map(|(property, verdict)| line(property.id, word(property.mode), verdict));
+    own.chain(run.requests_answered().map(|verdict| line(REQUESTS_ANSWERED, "eventually", verdict))).collect()
 }

@@ -18,15 +18,11 @@ pub fn sweep(protocol: &str, sweep: &SweepJob, out: &Path) -> Result<Outcome> {
         print_coverage(&coverage);
         return Ok(Outcome::Good);
     };
-    let json = serde_json::to_string_pretty(&finding.recording)?;
-    crate::output::write(out, json)?;
+    let recording = &finding.recording;
+    crate::output::write(out, serde_json::to_string_pretty(recording)?)?;
     println!("seed {}: {} is false: {}", finding.seed, finding.property, say(&finding.detail));
-    println!(
-        "shortest run found: {} events, {} of them manual:",
-        finding.recording.events,
-        finding.recording.actions.len()
-    );
-    for act in &finding.recording.actions {
+    println!("shortest run found: {} events, {} of them manual:", recording.events, recording.actions.len());
+    for act in &recording.actions {
         println!("  {:>6}  {}", act.event, act.action);
     }
     println!("recording saved to {}. To replay it: quorum replay {}", out.display(), out.display());

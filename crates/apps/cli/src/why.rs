@@ -10,6 +10,7 @@ use quorum_sim::{Causes, History, Moment, Origin, RecordedAction, Recording, Rep
 use crate::{
     Outcome,
     replay::{self, RunArgs},
+    report::seconds,
 };
 
 /// The maximum number of causes that are printed.
@@ -115,11 +116,7 @@ pub fn without(run: &RunArgs, event: u32) -> Result<Outcome> {
         println!("different state or disk: {}", nodes.join(", "));
     }
     let short = if found.cut_short { ", because there are too many later events" } else { "" };
-    println!(
-        "{} at {:.6}{short}",
-        if found.same() { "same outcome" } else { "different outcome" },
-        seconds(found.until)
-    );
+    println!("{} outcome at {:.6}{short}", if found.same() { "same" } else { "different" }, seconds(found.until));
     Ok(Outcome::Good)
 }
 
@@ -174,8 +171,4 @@ fn print_event(history: &History, index: u32, mark: &str) {
     let event = history.event(history.branch(), index).expect("it's on the branch");
     let manual = if event.origin == Origin::Manual { " (manual)" } else { "" };
     println!("{mark:>1}{index:>6}  {:>10.6}  {}{manual}", seconds(event.at), history.protocol().label(&event.action));
-}
-
-fn seconds(us: u64) -> f64 {
-    us as f64 / 1e6
 }

@@ -45,10 +45,10 @@ fn the_grader_has_every_edition_and_ignores_a_students_copy() {
         );
         folder.write(&format!("{edition}.json"), json);
     }
-    let printed = folder.run("lesson grade .", 0);
-    for expected in ["the built-in lesson", "1.json: A, 0 of", "2.json: A, 0 of"] {
-        assert!(printed.contains(expected), "{printed}");
-    }
+    crate::assert_says(
+        &folder.run("lesson grade .", 0),
+        &["the built-in lesson", "1.json: A, 0 of", "2.json: A, 0 of"],
+    );
 }
 
 #[test]

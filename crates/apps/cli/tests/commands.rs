@@ -35,13 +35,8 @@ fn the_same_seed_gives_the_same_run_and_another_seed_does_not() {
     assert!(events.iter().any(|event| event["label"].as_str().is_some_and(|label| label.contains("Vote#"))));
     let last = events.last().expect("at least one event")["time_us"].as_u64().expect("a number");
     assert!(last <= 900_000);
-    assert!(
-        once["properties"]
-            .as_array()
-            .expect("properties")
-            .iter()
-            .any(|p| p["id"] == "live-leader" && p["holds"] == true)
-    );
+    let properties = once["properties"].as_array().expect("properties");
+    assert!(properties.iter().any(|p| p["id"] == "live-leader" && p["holds"] == true));
 }
 
 #[test]
@@ -284,11 +279,8 @@ fn a_lesson_has_to_come_after_those_it_requires() {
     assert!(found.contains("third/lesson.json: line 1, requires[0]: “nowhere” isn’t listed in index.json"), "{found}");
     assert!(found.contains("3 lessons checked, 3 problems"), "{found}");
 
-    let found = check_curriculum(
-        &index.replace("locks", "of-mine"),
-        &[("first", &["third"]), ("second", &[]), ("third", &[])],
-        1,
-    );
+    let index = index.replace("locks", "of-mine");
+    let found = check_curriculum(&index, &[("first", &["third"]), ("second", &[]), ("third", &[])], 1);
     let out_of_order =
         "first/lesson.json: line 1, requires[0]: this lesson requires “third”, which comes later in index.json";
     assert!(found.contains(out_of_order), "{found}");
@@ -323,10 +315,7 @@ fn explore_says_whether_a_condition_can_become_true() {
     let folder = Folder::empty();
     let out = &*folder.arg("found.json");
     let ask = |condition: &str, more: &[&str], code| {
-        output_of(
-            &[&["explore", "raft", "--out", out, "--crashes", "0", "--until", condition][..], more].concat(),
-            code,
-        )
+        output_of(&[&["explore", "raft", "--out", out, "--crashes", "0", "--until", condition], more].concat(), code)
     };
     let leads = |node: &str| format!(r#"{{"role": {{"node": "{node}", "role": "leader"}}}}"#);
     let both_lead = format!(r#"{{"all": [{}, {}]}}"#, leads("n1"), leads("n2"));
@@ -351,19 +340,17 @@ fn explore_says_whether_a_condition_can_become_true() {
 #[test]
 fn explore_says_whether_the_search_is_complete() {
     let clean = output_of(&["explore", "raft", "--fires", "1", "--crashes", "1", "--property", "log-matching"], 0);
-    for words in ["complete within these limits", "3 servers", "one crash and one timeout", "Only checked", "Left out"]
-    {
-        assert!(clean.contains(words), "{clean}");
-    }
+    assert_says(
+        &clean,
+        &["complete within these limits", "3 servers", "one crash and one timeout", "Only checked", "Left out"],
+    );
     let stopped = output_of(&["explore", "raft", "--states", "1000"], 3);
     assert_says(&stopped, &["stopped by the limit on states", "unique states    1000"]);
     let seen = output_of(&["explore", "raft", "--fires", "1", "--property", "entry-committed"], 0);
     assert!(seen.contains("seen   entry-committed (sometimes)"), "{seen}");
     assert!(output_of(&["explore", "raft", "--property", "nonsense"], 2).contains("Choose from election-safety, "));
-    assert!(
-        output_of(&["explore", "raft", "--request", "n1 put x 1"], 2)
-            .contains("“c1 n1 put x 1” isn’t a valid client request")
-    );
+    let refused = output_of(&["explore", "raft", "--request", "n1 put x 1"], 2);
+    assert_says(&refused, &["“c1 n1 put x 1” isn’t a valid client request"]);
     assert!(output_of(&["explore", "raft", "--request", "jump"], 2).contains("Try something like “c1 put x 1”"));
 }
 
@@ -475,9 +462,9 @@ fn a_new_lesson_can_be_checked_packed_and_graded() {
 
 #[test]
 fn node_test_names_the_line_and_saves_a_run_that_replays() {
-    let folder = tempfile::tempdir().expect("a temporary folder");
-    let [file, out] = ["node.js", "run.json"].map(|name| folder.path().join(name).display().to_string());
-    std::fs::write(&file, "export default class {\n  request(client, op) { op.a.b; }\n}").expect("written");
+    let folder = Folder::empty();
+    let [file, out] = ["node.js", "run.json"].map(|name| folder.arg(name));
+    folder.write(&file, "export default class {\n  request(client, op) { op.a.b; }\n}");
     let printed = output_of(&["node", "test", &file, "--contract", "register", "--out", &out], 1);
     assert_says(&printed, &["FAILED   one-client", "node.js:2: n1 stopped at line 2"]);
     assert!(output_of(&["why", &out], 0).contains("invoke c1 read"));

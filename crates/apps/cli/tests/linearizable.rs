@@ -20,10 +20,7 @@ fn result_of(name: &str, code: i32) -> Value {
 fn a_stale_read_is_reported_with_the_longest_valid_order() {
     let output = output_of(&[&example("stale-read")], 1);
     assert!(output.starts_with("not linearizable"), "{output}");
-    let [_, breaks] = output
-        .split_once("operation returns:\n")
-        .map(|(a, b)| [a, b])
-        .expect("the output names the offending operation");
+    let (_, breaks) = output.split_once("operation returns:\n").expect("the output names the offending operation");
     assert!(breaks.starts_with("  operations[2]  b  read → \"1\"  (4 to 5)\n"), "{output}");
     assert_says(&output, &["the longest valid order, 2 operations:\n  operations[0]  a  write \"1\"  (0 to 1)\n"]);
     assert!(output.ends_with("none of them fits:\n  operations[2]  b  read → \"1\"  (4 to 5)\n"), "{output}");

@@ -11,7 +11,7 @@ use quorum_sim::link::pack;
 use serde_json::{Value, json};
 use zip::{ZipArchive, ZipWriter, write::SimpleFileOptions};
 
-use crate::{Folder, QUORUM, ours};
+use crate::{Folder, QUORUM, assert_says, ours};
 
 fn utf16(text: &str) -> Vec<u8> {
     format!("\u{feff}{}", text.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect()
@@ -146,10 +146,8 @@ fn histories_have_the_same_verdict_in_every_encoding() {
         }
     }
     assert!(folder.run("consistency stale-read.edn --require sequential", 0).contains("can't explain events[5]"));
-    assert_eq!(
-        folder.run("linearizable stale-read.edn --json", 1).parse::<Value>().expect("JSON")["parts"][0]["breaks"],
-        5
-    );
+    let result: Value = folder.run("linearizable stale-read.edn --json", 1).parse().expect("JSON");
+    assert_eq!(result["parts"][0]["breaks"], 5);
 }
 
 #[test]
@@ -229,16 +227,8 @@ fn moodles_zip_gives_one_row_per_student() {
         ]
     );
     assert_eq!(others.len(), 4, "{printed}");
-    for note in [
-        "The others: Ada_1",
-        "“Cy”, but it was uploaded by Di",
-        "a PDF file",
-        "JavaScript code",
-        "copy of a lesson",
-        "larger than 1 MB",
-    ] {
-        assert!(printed.contains(note), "{note}: {printed}");
-    }
+    assert_says(&printed, &["The others: Ada_1", "“Cy”, but it was uploaded by Di"]);
+    assert_says(&printed, &["a PDF file", "JavaScript code", "copy of a lesson", "larger than 1 MB"]);
     assert!(folder.read("grades/grades.csv").contains(r#""solved","Ada@example.org""#));
     assert_eq!(folder.read("grades/import.csv").lines().count(), 4);
 }
@@ -312,10 +302,8 @@ fn the_autograder_refuses_a_classmates_file() {
     folder.write("autograder/submission/z.pdf", "%PDF");
     for (uploader, score, output) in [("Lovélace, Ada", 1, "Ada Lovelace"), ("Bob Smith", 0, "uploaded by Bob Smith")]
     {
-        folder.write(
-            "autograder/submission_metadata.json",
-            json!({ "users": [{ "name": uploader, "id": 1 }] }).to_string(),
-        );
+        let metadata = json!({ "users": [{ "name": uploader, "id": 1 }] });
+        folder.write("autograder/submission_metadata.json", metadata.to_string());
         script("autograder/run_autograder");
         let results: Value = folder.read("autograder/results/results.json").parse().expect("JSON");
         assert!(results["score"] == score && results["output"].to_string().contains(output), "{results}");
@@ -347,10 +335,8 @@ fn a_class_site_has_no_solution_left() {
     assert!(folder.run("site out", 2).contains("Run `cargo xtask build`"));
     assert!(folder.run("site my-lesson --site built", 2).contains("already has files"));
     folder.run("site out --site built --lessons .", 0);
-    assert!(
-        !folder.read("out/lessons/my-lesson/lesson.json").contains("restart n2")
-            && folder.path("out/lessons/lab-lock/solution.js").exists()
-    );
+    assert!(!folder.read("out/lessons/my-lesson/lesson.json").contains("restart n2"));
+    assert!(folder.path("out/lessons/lab-lock/solution.js").exists());
     folder.run("site out --site built --lessons my-lesson --class", 0);
     let files = |lesson: &str| fs::read_dir(folder.path(lesson)).expect(lesson).count();
     assert_eq!([files("out/lessons/lab-lock"), files("out/lessons/my-lesson")], [2, 2]);
@@ -364,13 +350,8 @@ fn a_class_site_has_no_solution_left() {
 fn earlier_editions_are_published_as_one_file_and_give_nothing_away() {
     let folder = site_folder();
     let mut lesson: Value = folder.read("my-lesson/lesson.json").parse().expect("JSON");
-    let steps = Value::from_iter(
-        lesson["steps"]
-            .as_array()
-            .expect("steps")
-            .iter()
-            .map(|step| step.as_object().and_then(|step| step.values().next()).expect("a step")["id"].clone()),
-    );
+    let id = |step: &Value| step.as_object().and_then(|step| step.values().next()).expect("a step")["id"].clone();
+    let steps = Value::from_iter(lesson["steps"].as_array().expect("steps").iter().map(id));
     // The first edition is a folder, and the second one is packed.
     folder.write("my-lesson/en.md", folder.read("my-lesson/en.md") + "\n<!-- the answer key -->\n");
     for file in ["lesson.json", "en.md"] {
@@ -435,10 +416,8 @@ fn a_reload_shows_a_changed_lesson() {
             .ok()?;
         Some(answer.split_once("\r\n\r\n")?.1.lines().next()?.to_owned())
     };
-    folder.write(
-        "my-lesson/en.md",
-        format!("# Changed\n{}", folder.read("my-lesson/en.md").split_once('\n').expect("a title").1),
-    );
+    let text = folder.read("my-lesson/en.md");
+    folder.write("my-lesson/en.md", format!("# Changed\n{}", text.split_once('\n').expect("a title").1));
     let answers = ["/", "/lessons/my-lesson/en.md", "/../my-lesson/en.md"].map(|path| get(path).unwrap_or_default());
     server.kill().and_then(|()| server.wait()).expect("it ends");
     assert_eq!(answers, ["the start page", "# Changed", "no such page"]);
@@ -451,22 +430,16 @@ fn a_history_of_transactions_is_judged_on_both_levels() {
         format!("{{:process {process}, :type :{kind}, :f :txn, :value {value}}}\n")
     };
     let (ada, bob, stale) = ("[[:r :x nil] [:w :y 1]]", "[[:r :y nil] [:w :x 2]]", "[[:r :y nil]]");
-    folder.write(
-        "skew.edn",
-        [event(0, "invoke", ada), event(1, "invoke", bob), event(0, "ok", ada), event(1, "ok", bob)].concat(),
-    );
+    let skew = [event(0, "invoke", ada), event(1, "invoke", bob), event(0, "ok", ada), event(1, "ok", bob)];
+    folder.write("skew.edn", skew.concat());
     let verdicts: Value = folder.run("serializable skew.edn --json", 1).parse().expect("JSON");
     assert_eq!(
         [&verdicts[0]["verdict"], &verdicts[1]["verdict"], &verdicts[1]["edges"][0]["dependency"]],
         ["no", "no", "rw"]
     );
 
-    folder.write(
-        "stale.edn",
-        utf16(
-            &[event(0, "invoke", ada), event(0, "ok", ada), event(1, "invoke", stale), event(1, "ok", stale)].concat(),
-        ),
-    );
+    let events = [event(0, "invoke", ada), event(0, "ok", ada), event(1, "invoke", stale), event(1, "ok", stale)];
+    folder.write("stale.edn", utf16(&events.concat()));
     assert!(folder.run("serializable stale.edn", 0).contains("yes"));
     assert!(folder.run("serializable stale.edn --strict", 1).contains("no. "));
     folder.write("broken.edn", event(0, "invoke", "[[:erase :x]]"));

@@ -7,22 +7,21 @@ use std::{
     time::Duration,
 };
 
-use tempfile::TempDir;
+use crate::folder::Folder;
 
 const SOLUTION: &str = include_str!("../../../../lessons/lab-lock/solution.js");
 
 /// `quorum node` for a lock server, and the folder that it runs in.
-fn command(code: &str, args: &[&str]) -> (Command, TempDir) {
-    let folder = tempfile::tempdir().expect("a folder");
-    std::fs::write(folder.path().join("lock.js"), code).expect("written");
-    (crate::command(&folder, [&["node"], args, &["lock.js", "--contract", "lock"]].concat()), folder)
+fn command(code: &str, args: &[&str]) -> (Command, Folder) {
+    let folder = Folder::empty();
+    folder.write("lock.js", code);
+    (crate::command(&folder.0, [&["node"], args, &["lock.js", "--contract", "lock"]].concat()), folder)
 }
 
 /// Runs `quorum node` to its end. Returns the exit code and the output.
-fn node(code: &str, args: &[&str]) -> (Option<i32>, String) {
-    let (mut command, _folder) = command(code, args);
-    let output = command.output().expect("it starts");
-    (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+fn node(code: &str, args: &[&str], exit: i32) -> String {
+    let (command, _folder) = command(code, args);
+    crate::printed(command, exit)
 }
 
 /// The solution, with a loop in each request that stays within a handler's limits.
@@ -35,9 +34,7 @@ fn slow_solution() -> String {
 #[test]
 fn slow_code_stops_the_tests_and_an_attack() {
     for (command, expected) in [("test", "the tests didn’t finish"), ("attack", "the attack made no progress")] {
-        let (code, printed) = node(&slow_solution(), &[command, "--time-limit", "1"]);
-        assert_eq!(code, Some(3), "{printed}");
-        assert!(printed.contains("TOO SLOW") && printed.contains(expected), "{printed}");
+        crate::assert_says(&node(&slow_solution(), &[command, "--time-limit", "1"], 3), &["TOO SLOW", expected]);
     }
 }
 
@@ -64,6 +61,6 @@ fn an_attack_continues_while_it_makes_progress() {
 #[test]
 fn the_limit_has_to_be_between_a_second_and_a_day() {
     for limit in ["0", "86401", "soon"] {
-        assert_eq!(node(SOLUTION, &["test", "--time-limit", limit]).0, Some(2));
+        node(SOLUTION, &["test", "--time-limit", limit], 2);
     }
 }

@@ -34,20 +34,14 @@ pub fn page(course: &Course) -> anyhow::Result<Page> {
     };
     let head = head(&t!("hero-title"), &t!("hero-lede"));
     Ok(Page {
-        path: String::new(),
         head,
         body: body.into(),
-        lesson: None,
-        student_copy: None,
-        is_plain: false,
         engine: first
             .filter(|first| first.lesson.is_game())
             .and_then(|first| board_of(&first.lesson.scenario.protocol)),
-        is_personal: false,
-        has_first_screen: false,
-        student_files: Default::default(),
         files: course.files().into_iter().chain(first.into_iter().flat_map(LessonText::files)).collect(),
         generated: course.summaries()?.into_iter().chain(short_translations::files()?).collect(),
+        ..Page::default()
     })
 }
 

@@ -57,13 +57,8 @@ pub fn check_library(launch: &Launch) -> Result<usize, Fault> {
             at.as_str().and_then(|at| at.rsplit_once(':')).is_some_and(|(_, line)| line.parse::<u32>().is_ok())
         };
         let mut has_places = !expected.is_null() || is_place(&answer["at"]);
-        for effect in answer
-            .get_mut("effects")
-            .and_then(Value::as_array_mut)
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_object_mut)
-        {
+        let effects = answer.get_mut("effects").and_then(Value::as_array_mut).into_iter().flatten();
+        for effect in effects.filter_map(Value::as_object_mut) {
             let needs_place = lines && ["write", "send", "reply"].iter().any(|what| effect.contains_key(*what));
             has_places &= effect.remove("at").is_some_and(|at| is_place(&at)) || !needs_place;
             // A library can add the request's ID itself.

@@ -56,29 +56,19 @@ pub fn new(New { lesson, language, out }: &New) -> Result<Outcome> {
     let lab = Lesson::parse(&source.bundle()?.json)?;
     let steps = project_steps(&lab);
     let (_, first) = steps.first().context(NO_STEP)?;
-    let starter = language.starter(first.contract).with_context(|| {
-        format!(
-            "{} has no starter in {}. Start from lab-at-most-once: its library works for every lab",
-            lab.id,
-            language.id()
-        )
-    })?;
+    let advice = "Start from lab-at-most-once: its library works for every lab";
+    let starter = language.starter(first.contract);
+    let starter = starter.with_context(|| format!("{} has no starter in {}. {advice}", lab.id, language.id()))?;
     let folder = out.clone().unwrap_or_else(|| lab.id.clone().into());
     let is_empty = folder.read_dir().map_or(true, |mut entries| entries.next().is_none());
     ensure!(is_empty, "{} already has files. Choose a new folder with --out", folder.display());
     for (path, code) in language.support().chain([(language.main_file(), starter)]) {
         output::write(&folder.join(path), code)?;
     }
-    let name = source
-        .path()
-        .map(Path::canonicalize)
-        .transpose()?
-        .map_or(lab.id.clone(), |path| format!("\"{}\"", path.display()));
-    println!(
-        "Your server is {}. To test it:\n\n    cd {}",
-        folder.join(language.main_file()).display(),
-        folder.display()
-    );
+    let path = source.path().map(Path::canonicalize).transpose()?;
+    let name = path.map_or(lab.id.clone(), |path| format!("\"{}\"", path.display()));
+    let server = folder.join(language.main_file());
+    println!("Your server is {}. To test it:\n\n    cd {}", server.display(), folder.display());
     let command = match (*language == Language::Python).then(working_python).flatten() {
         Some(python) => format!("{python} {}", language.main_file()),
         None => language.command().to_owned(),

@@ -20,11 +20,8 @@ pub fn steps(lesson: &Value, nodes: &[NodeId]) -> Result<Vec<Value>> {
     let nodes = Vec::from_iter(BTreeSet::from_iter(nodes).into_iter().map(NodeId::to_string));
     ensure!((2..=NODES_MAX).contains(&nodes.len()), "--swap needs 2 to {NODES_MAX} different nodes, such as n2,n3");
     let steps = lesson["steps"].as_array().filter(|steps| !steps.is_empty());
-    steps
-        .context("--swap needs a lesson with steps. Write one task for each first")?
-        .iter()
-        .map(|step| vary(lesson, step, &nodes))
-        .collect()
+    let steps = steps.context("--swap needs a lesson with steps. Write one task for each first")?;
+    steps.iter().map(|step| vary(lesson, step, &nodes)).collect()
 }
 
 fn vary(lesson: &Value, step: &Value, nodes: &[String]) -> Result<Value> {

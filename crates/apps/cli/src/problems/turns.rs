@@ -104,10 +104,8 @@ mod tests {
             let json =
                 json!({ "protocol": view.id, "servers": choice.servers, "clients": choice.clients, "seed": "1" });
             let scenario: Scenario = serde_json::from_value(json).expect("it's a scenario");
-            let mut events = Vec::new();
-            for task in (0..60).filter_map(|seed| from_seed(&protocol, &scenario, seed)).take(6) {
-                events.push(task["on"].to_string());
-            }
+            let tasks = (0..60).filter_map(|seed| from_seed(&protocol, &scenario, seed)).take(6);
+            let events = Vec::from_iter(tasks.map(|task| task["on"].to_string()));
             assert!(events.iter().any(|event| *event != events[0]), "{} only has {events:?}", view.id);
         }
     }

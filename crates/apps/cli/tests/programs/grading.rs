@@ -11,6 +11,7 @@ use quorum_programs::Language::{self, Go, Python};
 use serde_json::{Value, json};
 
 use super::project::{Project, example};
+use crate::assert_says;
 
 #[test]
 fn programs_only_run_behind_the_flag() {
@@ -26,9 +27,7 @@ fn programs_only_run_behind_the_flag() {
     let printed = project.run("lesson grade class", 2);
     assert!(printed.contains("ada.json: not graded") && printed.contains("--run-untrusted-programs"), "{printed}");
     let printed = project.run("lesson grade class --run-untrusted-programs", 0);
-    for expected in ["Ada, 1 of 1", "Bob, 0 of 1", "both hold the lock", "Eve, 0 of 1", "plain names"] {
-        assert!(printed.contains(expected), "{expected}: {printed}");
-    }
+    assert_says(&printed, &["Ada, 1 of 1", "Bob, 0 of 1", "both hold the lock", "Eve, 0 of 1", "plain names"]);
 }
 
 /// A class in which Ada has solved the lab in Python.
@@ -121,7 +120,7 @@ fn is_graded_on_gradescope(language: Language) {
     {
         project.write(&format!("submission/my lab/{}", language.main_file()), &code);
         assert!(Command::new("bash").arg(project.path("run_autograder")).output().expect("it starts").status.success());
-        let results: Value = project.read("results/results.json").parse().expect("JSON");
+        let results = project.json("results/results.json");
         assert!(results["score"].as_f64() == Some(score) && results.to_string().contains(words), "{results}");
     }
     for folder in ["source", "results"] {

@@ -146,11 +146,8 @@ impl Chapter {
             Block::Markdown(text) => to_html(text, prefix),
             Block::Pseudocode(pseudocode) => pseudocode.draw(sheet, prefix, &format!("../{}", self.code_folder())),
             Block::Figure { name, title, captions } => {
-                let figure = self
-                    .runs
-                    .figures
-                    .get(name)
-                    .with_context(|| format!("{}: figure.json has no run “{name}”", self.id))?;
+                let figure = self.runs.figures.get(name);
+                let figure = figure.with_context(|| format!("{}: figure.json has no run “{name}”", self.id))?;
                 let captions = captions.iter().map(|caption| to_html(caption, prefix)).collect();
                 figure.draw(&Words { name, title: title.as_deref(), captions }, sheet, prefix)
             }
