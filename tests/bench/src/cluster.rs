@@ -47,13 +47,13 @@ impl Cluster {
 
     /// Runs until `entries` more entries have been committed and answered. Returns the counts for this call.
     pub fn run(&mut self, entries: u64) -> Counts {
-        let before = self.counts;
-        while self.counts.entries < before.entries + entries {
+        self.counts = Counts::default();
+        while self.counts.entries < entries {
             let (from, to, message) = self.in_flight.pop_front().expect("sixteen requests are pending");
             self.counts.messages += 1;
             self.apply(Action::Step(Step::Deliver { from, to, message }));
         }
-        self.counts - before
+        self.counts
     }
 
     fn send_request(&mut self, client: NodeId) {

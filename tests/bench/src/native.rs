@@ -10,7 +10,7 @@ use crate::{
     placed,
     rates::{self, Rates},
     recorded::HistoryStats,
-    searched::{self, SearchStats, Searcher},
+    searched::{self, SearchStats},
     table::{self, Row, Section},
     web,
     workload::Counts,
@@ -53,7 +53,7 @@ pub fn main() -> Result<()> {
     let mut sections = vec![rates_section("native", &rates::measure())];
     sections.push(history_section(&history()?));
     let searches = searched::measure()?;
-    sections.push(search_section(&searches));
+    sections.push(search_section(searches));
     sections.push(linear_section());
     sections.push(jobs::section());
     sections.push(languages::section()?);
@@ -67,7 +67,7 @@ pub fn main() -> Result<()> {
         return Ok(());
     }
     let wasm = web::rates();
-    show(&[rates_section("wasm in Chromium", &wasm), worker_section(&searches, web::search())]);
+    show(&[rates_section("wasm in Chromium", &wasm), worker_section(searches[0].states_per_second(), web::search())]);
     Ok(())
 }
 
@@ -148,13 +148,7 @@ fn linear_section() -> Section {
     Section { title: title.to_owned(), rows: rows.collect() }
 }
 
-fn search_section(all: &[(Searcher, usize, SearchStats); 4]) -> Section {
-    let of = |searcher: Searcher, threads: usize| {
-        let found = all.iter().find(|(other, count, _)| (*other, *count) == (searcher, threads));
-        found.map(|(.., stats)| *stats).expect("every search was measured")
-    };
-    let (one, two) = (of(Searcher::Ours, 1), of(Searcher::Ours, 2));
-    let (theirs, theirs_two) = (of(Searcher::Theirs, 1), of(Searcher::Theirs, 2));
+fn search_section([one, theirs, two, theirs_two]: [SearchStats; 4]) -> Section {
     let rate = SearchStats::states_per_second;
     let mut rows = vec![
         Row::at_least("one thread (target: 2 × stateright)", "states/s", SEARCH_FACTOR * rate(&theirs), rate(&one)),
@@ -179,9 +173,7 @@ fn search_section(all: &[(Searcher, usize, SearchStats); 4]) -> Section {
 }
 
 /// Compares the search in the page's worker with the same search in native code.
-fn worker_section(searches: &[(Searcher, usize, SearchStats); 4], measured: f64) -> Section {
-    let native = searches.iter().find(|(searcher, threads, _)| (*searcher, *threads) == (Searcher::Ours, 1));
-    let native = native.map_or(0.0, |(.., stats)| stats.states_per_second());
+fn worker_section(native: f64, measured: f64) -> Section {
     let label = format!("states per second ({:.0}% of native, target: 60%)", 100.0 * measured / native);
     let row = Row::at_least(&label, "states/s", WORKER_SHARE * native, measured);
     Section { title: "The same search in the page's worker, wasm in Chromium, one thread".to_owned(), rows: vec![row] }

@@ -41,15 +41,15 @@ impl Peer {
 
     /// Runs until `entries` more entries have been committed. Returns the counts for this call.
     pub fn run(&mut self, entries: u64) -> Counts {
-        let before = self.counts;
-        while self.counts.entries < before.entries + entries {
+        self.counts = Counts::default();
+        while self.counts.entries < entries {
             for _ in 0..WINDOW {
                 self.nodes[0].propose(Vec::new(), b"12345678".to_vec()).expect("the first node is the leader");
             }
             self.handle_ready(0);
             self.deliver_all();
         }
-        self.counts - before
+        self.counts
     }
 
     /// Delivers messages until none are in flight.

@@ -40,10 +40,8 @@ pub fn scenario() -> Scenario {
     let requests = (0..LOAD_US / REQUEST_INTERVAL_US).flat_map(|turn| {
         (1..=CLIENTS).map(move |client| {
             let action = format!("invoke c{client} put k{client} 12345678");
-            ScriptedAction {
-                at_us: 500_000 + turn * REQUEST_INTERVAL_US + u64::from(client) * REQUEST_INTERVAL_US / 9,
-                action,
-            }
+            let at_us = 500_000 + turn * REQUEST_INTERVAL_US + u64::from(client) * REQUEST_INTERVAL_US / 9;
+            ScriptedAction { at_us, action }
         })
     });
     scenario.script = requests.collect();
@@ -70,13 +68,12 @@ pub fn seeks(history: &mut History<Raft>) -> (f64, f64) {
     let len = u64::from(history.len());
     // A large stride visits all parts of the history out of order.
     let places = (1..=200_u64).map(|i| u32::try_from(i * 7_919 * 31 % len).expect("a history is bounded"));
-    let mut times: Vec<f64> = places
-        .map(|place| {
-            let start = clock::now();
-            history.seek(place);
-            (clock::now() - start) * 1_000.0
-        })
-        .collect();
+    let seek = |place| {
+        let start = clock::now();
+        history.seek(place);
+        (clock::now() - start) * 1_000.0
+    };
+    let mut times: Vec<f64> = places.map(seek).collect();
     times.sort_by(f64::total_cmp);
     (times[times.len() / 2], times[times.len() - 1])
 }

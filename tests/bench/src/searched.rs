@@ -111,7 +111,8 @@ pub fn main() -> Result<()> {
 
 /// Runs both checkers with one and with two threads, and returns the fastest round of each. Each search runs in its own
 /// process, so that its resident memory can be measured.
-pub fn measure() -> Result<[(Searcher, usize, SearchStats); 4]> {
+/// The results are ours and stateright's with one thread, and then with two.
+pub fn measure() -> Result<[SearchStats; 4]> {
     let all = [(Searcher::Ours, 1), (Searcher::Theirs, 1), (Searcher::Ours, 2), (Searcher::Theirs, 2)];
     let mut fastest: [Option<SearchStats>; 4] = [None; 4];
     for _ in 0..ROUNDS {
@@ -122,11 +123,7 @@ pub fn measure() -> Result<[(Searcher, usize, SearchStats); 4]> {
             }
         }
     }
-    let mut at = 0;
-    Ok(all.map(|(searcher, threads)| {
-        at += 1;
-        (searcher, threads, fastest[at - 1].expect("there is at least one round"))
-    }))
+    Ok(fastest.map(|best| best.expect("there is at least one round")))
 }
 
 /// Runs `quorum-bench-search`, which is in the same folder as this program.

@@ -1,7 +1,5 @@
 //! The work that every Raft benchmark does, and how it's counted.
 
-use core::ops::Sub;
-
 use serde::{Deserialize, Serialize};
 
 /// The number of servers.
@@ -34,16 +32,5 @@ impl Counts {
     /// Delivered messages per committed entry.
     pub fn messages_per_entry(&self) -> f64 {
         self.messages as f64 / self.entries as f64
-    }
-}
-
-impl Sub for Counts {
-    type Output = Self;
-    fn sub(self, other: Self) -> Self {
-        Self {
-            entries: self.entries - other.entries,
-            messages: self.messages - other.messages,
-            seconds: self.seconds - other.seconds,
-        }
     }
 }

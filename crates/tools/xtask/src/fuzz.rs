@@ -2,7 +2,7 @@
 
 use crate::project::Project;
 use crate::{pins, shell, tools};
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
 use std::path::Path;
 
 /// The fuzz targets, each with the folders of the inputs it starts with.
@@ -21,13 +21,8 @@ const LIMITS: [&str; 3] = ["-timeout=20", "-rss_limit_mb=2048", "-max_len=65536"
 /// Runs one target, or all of them one after the other, for this many minutes each.
 pub fn fuzz(project: &Project, only: Option<&str>, minutes: u32) -> Result<()> {
     let chosen: Vec<_> = TARGETS.iter().filter(|(name, _)| only.is_none_or(|only| only == *name)).collect();
-    if chosen.is_empty() {
-        bail!(
-            "there is no fuzz target `{}`: take {}",
-            only.unwrap_or_default(),
-            TARGETS.map(|(name, _)| name).join(", ")
-        );
-    }
+    let names = TARGETS.map(|(name, _)| name).join(", ");
+    ensure!(!chosen.is_empty(), "there is no fuzz target `{}`: take {names}", only.unwrap_or_default());
     tools::cargo_tool(project, &pins::FUZZ)?;
     for (name, seeds) in chosen {
         run(project, name, seeds, minutes).with_context(|| {
@@ -67,14 +62,8 @@ mod tests {
     fn every_target_is_run() {
         let root = Project::read().expect("the workspace can be read").root;
         let folder = std::fs::read_dir(root.join("tests/fuzz/fuzz_targets")).expect("it is there");
-        let stem = |entry: std::io::Result<std::fs::DirEntry>| {
-            let path = entry.expect("a folder can be listed").path();
-            path.file_stem().expect("a file has a name").to_string_lossy().into_owned()
-        };
-        let mut existing: Vec<String> = folder.map(stem).collect();
-        existing.sort();
-        let mut listed = TARGETS.map(|(name, _)| name.to_owned()).to_vec();
-        listed.sort();
-        assert_eq!(existing, listed);
+        let existing =
+            std::collections::BTreeSet::from_iter(folder.flatten().map(|entry| crate::site::name(&entry.path())));
+        assert_eq!(existing, TARGETS.map(|(name, _)| format!("{name}.rs")).into());
     }
 }

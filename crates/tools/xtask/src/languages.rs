@@ -39,21 +39,13 @@ pub fn lint(project: &Project) -> Result<()> {
 fn python(project: &Project) -> Result<()> {
     let tools = project.tools().join(pins::PYTHON_LINTS.join("-").replace("==", "-"));
     if !tools.join("mypy").is_dir() {
-        shell::run(
-            project
-                .command("python3")
-                .args(["-m", "pip", "install", "--quiet", "--target"])
-                .arg(&tools)
-                .args(pins::PYTHON_LINTS),
-        )?;
+        let pip = ["-m", "pip", "install", "--quiet", "--target"];
+        shell::run(project.command("python3").args(pip).arg(&tools).args(pins::PYTHON_LINTS))?;
     }
     let run = |args: &[&str]| {
         let mut command = project.command("python3");
-        command
-            .current_dir(folder(project).join("python"))
-            .env("PYTHONPATH", &tools)
-            .env("MYPY_CACHE_DIR", tools.join("cache"));
-        shell::run(command.arg("-m").args(args))
+        command.env("PYTHONPATH", &tools).env("MYPY_CACHE_DIR", tools.join("cache"));
+        shell::run(command.current_dir(folder(project).join("python")).arg("-m").args(args))
     };
     run(&["ruff", "check", "--no-cache", "."])?;
     // The labs' files have the same names, so mypy can't take them together.

@@ -168,16 +168,8 @@ mod tests {
 
     #[test]
     fn a_public_url_is_a_folder() {
-        for (given, expected) in [
-            ("/lab", "/lab/"),
-            ("/lab/", "/lab/"),
-            ("/", "/"),
-            (".", "./"),
-            ("./", "./"),
-            ("https://a.b/c", "https://a.b/c/"),
-        ] {
-            assert_eq!(with_slash(given).ok().as_deref(), Some(expected), "for {given}");
-        }
+        let folders = ["/lab", "/lab/", "/", ".", "./", "https://a.b/c"].map(|url| with_slash(url).expect(url));
+        assert_eq!(folders, ["/lab/", "/lab/", "/", "./", "./", "https://a.b/c/"]);
     }
 
     #[test]

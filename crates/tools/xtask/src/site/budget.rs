@@ -7,12 +7,8 @@ use std::collections::BTreeMap;
 /// The gzipped size of the files whose paths start with one of `prefixes`, in kilobytes.
 pub fn kilobytes(site: &Files, prefixes: &[String]) -> usize {
     let counts = |path: &str| prefixes.iter().any(|prefix| path.starts_with(prefix));
-    site.0
-        .iter()
-        .filter(|(path, _)| counts(path))
-        .map(|(_, content)| gzipped_size(content))
-        .sum::<usize>()
-        .div_ceil(1000)
+    let sizes = site.0.iter().filter(|(path, _)| counts(path)).map(|(_, content)| gzipped_size(content));
+    sizes.sum::<usize>().div_ceil(1000)
 }
 
 /// The files that opening `part` downloads, without their extensions. The chunks have code that it shares with other parts.

@@ -105,13 +105,9 @@ mod tests {
         ]) {
             site.add(path, "original");
         }
-        remove_solutions(
-            &mut site,
-            &[
-                serde_json::json!({ "lesson": "a", "student_copy": "\"starter.js\"", "student_files": { "lessons/editions/1/a.json": "copy", "lessons/a/key.md": "" } }),
-            ],
-            Solutions::Removed,
-        );
+        let files = serde_json::json!({ "lessons/editions/1/a.json": "copy", "lessons/a/key.md": "" });
+        let page = serde_json::json!({ "lesson": "a", "student_copy": "\"starter.js\"", "student_files": files });
+        remove_solutions(&mut site, &[page], Solutions::Removed);
         assert_eq!(site.0["lessons/editions/1/a.json"], b"copy");
         assert_eq!(site.0.keys().collect::<Vec<_>>(), public);
         assert_eq!(site.0["lessons/a/lesson.json"], b"\"starter.js\"");

@@ -3,8 +3,6 @@
 use std::{env, fs};
 
 use quorum_compat::Check;
-use quorum_kernel::LabProtocol;
-use quorum_protocols::{Visitor, visit};
 use quorum_scene::i18n;
 use quorum_sim::Scenario;
 use serde_json::json;
@@ -15,7 +13,9 @@ use crate::{
 };
 
 pub fn protocol(freezer: &mut Freezer, id: &str) {
-    let Sample { mut scenario, requests, legend } = visit(id, Describe).expect("a registered protocol");
+    let info = quorum_protocols::jobs().protocol(id).expect("a registered protocol").info;
+    let (mut scenario, requests) = (Scenario::with_id(id, &(info.default_choice)(), 42), (info.sample_requests)());
+    let legend = (info.legend)().iter().map(|(_, name)| i18n::say(name)).collect();
     let node = if scenario.servers == 0 { "c2" } else { "n1" };
     let invoke = |ms: u32, nth: usize| format!("{ms}ms invoke c1 {}", requests[nth % requests.len()]);
     let calm = vec![invoke(0, 0), invoke(600, 1)];
@@ -52,26 +52,5 @@ pub fn learners_runs(freezer: &mut Freezer) {
     for (name, code) in [("node", &*format!("lessons/{LAB}/starter.js")), ("node-faults", "runs/forgetful.js")] {
         freezer.print(&["node", "test", code, "--contract", "kv", "--out", &format!("runs/{name}.json")]);
         freezer.run(name);
-    }
-}
-
-/// What the freezer needs to know about a protocol.
-struct Sample {
-    scenario: Scenario,
-    requests: &'static [&'static str],
-    legend: Vec<String>,
-}
-
-struct Describe;
-
-impl Visitor for Describe {
-    type Output = Sample;
-
-    fn visit<P: LabProtocol>(self) -> Sample {
-        Sample {
-            scenario: Scenario::of::<P>(42),
-            requests: P::sample_requests(),
-            legend: P::legend().iter().map(|(_, name)| i18n::say(name)).collect(),
-        }
     }
 }
