@@ -75,11 +75,10 @@ pub fn check<F: Family>() {
 fn check_protocol(protocol: &'static ProtocolInfo, runs: u64) {
     let mut made = BTreeSet::new();
     for seed in 0..runs {
-        walk(protocol, None, seed, &mut made, &mut |_, _, _| {});
-        (protocol.mutants)()
-            .iter()
-            .for_each(|mutant| walk(protocol, Some(mutant.id), seed, &mut made, &mut |_, _, _| {}));
-        walk(protocol, combination(protocol, seed).as_deref(), seed, &mut made, &mut |_, _, _| {});
+        let (variants, joined) = ((protocol.mutants)(), combination(protocol, seed));
+        for mutant in [None].into_iter().chain(variants.iter().map(|it| Some(it.id))).chain([joined.as_deref()]) {
+            walk(protocol, mutant, seed, &mut made, &mut |_, _, _| {});
+        }
     }
     let default = Scenario::with_id(protocol.id, &(protocol.default_choice)(), 0);
     let run = Run::of(protocol, default).expect("the default is valid");

@@ -19,22 +19,16 @@ pub mod variants;
 pub mod violations;
 pub mod walks;
 
-/// Adds the standard tests for each protocol of a family: `standard_tests!(quorum_raft);`.
+/// Adds the standard tests for each protocol of a family: `standard_tests!(quorum_messaging, audits: audits);`. `audits`
+/// names a function next to the macro that returns the protocols' [audits](audit::Audit).
 ///
 /// Some bugs need more coincidences than random faults produce. If only its declared search finds a variant, add its ID:
-/// `standard_tests!(quorum_etcd, too_deep_for_sweeps: "changes-before-commit");`.
-///
-/// `audits` names a function next to the macro that returns the protocols' [audits](audit::Audit):
-/// `standard_tests!(quorum_messaging, audits: audits);`.
+/// `standard_tests!(quorum_etcd, audits: audits, too_deep_for_sweeps: "changes-before-commit");`.
 #[macro_export]
 macro_rules! standard_tests {
-    ($package:ident $(, audits: $audits:ident)? $(, too_deep_for_sweeps: $($variant:literal),+)?) => {
+    ($package:ident, audits: $audits:ident $(, too_deep_for_sweeps: $($variant:literal),+)?) => {
         mod standard {
             use $package::Family;
-
-            fn audits() -> Vec<$crate::audit::Audit> {
-                <[Vec<$crate::audit::Audit>]>::concat(&[$(super::$audits())?])
-            }
 
             #[test]
             fn short_sweeps_are_clean_and_catch_the_buggy_variants() {
@@ -44,26 +38,24 @@ macro_rules! standard_tests {
             #[test]
             #[ignore = "takes up to a minute"]
             fn sweeps_of_the_correct_protocols_are_clean() {
-                $crate::audit::check_sweeps::<Family>(&Family::searcher(), &audits());
+                $crate::audit::check_sweeps::<Family>(&Family::searcher(), &super::$audits());
             }
 
-            $(
-                #[test]
-                fn every_property_can_fail() {
-                    $crate::audit::check_properties(&Family::searcher(), &super::$audits());
-                }
+            #[test]
+            fn every_property_can_fail() {
+                $crate::audit::check_properties(&Family::searcher(), &super::$audits());
+            }
 
-                #[test]
-                fn every_declared_limit_is_real() {
-                    $crate::audit::check_limits(&Family::searcher(), &super::$audits());
-                }
+            #[test]
+            fn every_declared_limit_is_real() {
+                $crate::audit::check_limits(&Family::searcher(), &super::$audits());
+            }
 
-                #[test]
-                #[ignore = "takes minutes"]
-                fn searches_of_the_correct_protocols_are_complete() {
-                    $crate::audit::check_searches(&Family::searcher(), &super::$audits());
-                }
-            )?
+            #[test]
+            #[ignore = "takes minutes"]
+            fn searches_of_the_correct_protocols_are_complete() {
+                $crate::audit::check_searches(&Family::searcher(), &super::$audits());
+            }
 
             #[test]
             #[ignore = "takes up to a minute"]
@@ -73,11 +65,7 @@ macro_rules! standard_tests {
 
             #[test]
             fn declared_searches_find_every_buggy_variant_and_a_violation_outside_the_fault_model() {
-                if audits().is_empty() {
-                    $crate::variants::check_searches::<Family>(&Family::searcher());
-                } else {
-                    $crate::variants::check_pinned_searches::<Family>(&Family::searcher());
-                }
+                $crate::variants::check_searches::<Family>(&Family::searcher());
             }
 
             #[test]

@@ -60,19 +60,11 @@ pub(crate) fn info(searcher: &Searcher, id: &str) -> &'static ProtocolInfo {
     searcher.info(id).expect("it's in the family")
 }
 
-/// Checks that each declared search finds its violation.
+/// Checks that each declared search finds its violation, in as many states as the family's `searches.txt` says.
 pub fn check_searches<F: Family>(searcher: &Searcher) {
-    count_states::<F>(searcher);
-}
-
-/// The same, and compares how many states each search needs with the family's `searches.txt`.
-pub fn check_pinned_searches<F: Family>(searcher: &Searcher) {
-    crate::files::check_golden("searches.txt", &count_states::<F>(searcher), "UPDATE_GOLDENFILES");
-}
-
-fn count_states<F: Family>(searcher: &Searcher) -> String {
     let lines: String = F::IDS.iter().map(|id| run_declared(searcher, info(searcher, id))).collect();
-    format!("# protocol, search, and the states or seeds until its violation\n{lines}")
+    let table = format!("# protocol, search, and the states or seeds until its violation\n{lines}");
+    crate::files::check_golden("searches.txt", &table, "UPDATE_GOLDENFILES");
 }
 
 /// Runs a search to its end.

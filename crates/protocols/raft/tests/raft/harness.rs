@@ -3,8 +3,8 @@
 use std::fmt::Write as _;
 
 use quorum_common::machine::Answer;
-use quorum_kernel::{BadChoice, Choice, LabProtocol, NodeId, World};
-use quorum_raft::raft::{Config, Log, Note, Raft, Role, Server, State, Write};
+use quorum_kernel::{NodeId, World};
+use quorum_raft::raft::{Log, Note, Raft, Server, State, Write};
 use quorum_testing::scripted::{self, Format, Result, transcript::variant};
 
 pub type Harness = scripted::Harness<RaftFormat>;
@@ -76,13 +76,6 @@ impl Format for RaftFormat {
         let ["elect", node] = words else { return None };
         Some(cluster.command(&format!("fire {node} election")).and_then(|_| cluster.command("settle")))
     }
-
-    /// Tests have one more setting: `batch=1` limits each AppendEntries to one entry.
-    fn configure(choice: &mut Choice) -> core::result::Result<Config, BadChoice> {
-        let batch = choice.options.remove("batch");
-        let config = Raft::configure(choice)?;
-        Ok(Config { batch: batch.map_or(config.batch, |batch| batch as usize), ..config })
-    }
 }
 
 /// Looks up the cluster's state for assertions.
@@ -97,14 +90,11 @@ pub trait Queries {
 
 impl Queries for Harness {
     fn server(&self, number: u8) -> &Server {
-        match self.world().node(NodeId::server(number)).state {
-            Some(State::Server(server)) => server,
-            _ => panic!("n{number} is down"),
-        }
+        self.world().node(NodeId::server(number)).state.and_then(State::server).expect("the server is running")
     }
 
     fn is_leader(&self, number: u8) -> bool {
-        matches!(self.server(number).role, Role::Leader(_))
+        self.server(number).leads()
     }
 
     fn log(&self, number: u8) -> &Log {

@@ -3,8 +3,8 @@
 use std::{error::Error, fmt::Display};
 
 use quorum_kernel::{
-    Action, ActionKind, BadChoice, Choice, Condition, Inspect, LabProtocol, LossReason, Mode, Monitor, NodeId,
-    Protocol, Status, Step, Text, Trace, TraceEvent, Verdict, World,
+    Action, ActionKind, Choice, Condition, Inspect, LabProtocol, LossReason, Mode, Monitor, NodeId, Protocol, Status,
+    Step, Text, Trace, TraceEvent, Verdict, World,
 };
 use quorum_sim::{FlightName, LabeledAction, MessageStatus, Micros, Origin, Run, Scenario};
 
@@ -47,11 +47,6 @@ pub trait Format: Sized {
     fn shorthand(_cluster: &mut Harness<Self>, _words: &[&str]) -> Option<Result<String>> {
         None
     }
-
-    /// Configures a cluster. To add a setting that only tests have, override this and remove it from `choice`.
-    fn configure(choice: &mut Choice) -> core::result::Result<<Self::Protocol as Protocol>::Config, BadChoice> {
-        Self::Protocol::configure(choice)
-    }
 }
 
 /// A cluster in which only the test makes things happen. [The module's documentation](super) lists its commands.
@@ -84,9 +79,8 @@ impl<P: LabProtocol, F: Format<Protocol = P>> Harness<F> {
 
     /// Creates the cluster that `choice` describes.
     pub fn chosen(choice: &Choice) -> Self {
-        let mut choice = choice.clone();
-        let config = F::configure(&mut choice).expect("the test's configuration is valid");
-        let run = Run::with_config(Scenario::with::<P>(&choice, 0), config).expect("the test's scenario is valid");
+        let config = P::configure(choice).expect("the test's configuration is valid");
+        let run = Run::with_config(Scenario::with::<P>(choice, 0), config).expect("the test's scenario is valid");
         let mut cluster =
             Self { run, trace: Trace::default(), oldest_first: Vec::new(), replies: Vec::new(), violated: None };
         cluster.observe();
