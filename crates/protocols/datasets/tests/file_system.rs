@@ -11,8 +11,7 @@ fn copies(cluster: &Cluster) -> [String; 4] {
 
 #[test]
 fn data_flows_along_a_chain() {
-    let mut cluster = Cluster::with("5");
-    cluster.play("invoke c1 append a; 20");
+    let cluster = Cluster::with("5").after("invoke c1 append a; 20");
     let pushes = cluster.sent().filter(|(.., message)| matches!(message, Message::Push { .. }));
     assert_eq!(pushes.map(|(from, to, _)| format!("{from}>{to}")).collect::<Vec<_>>(), ["c1>n2", "n2>n3", "n3>n4"]);
     assert_eq!(copies(&cluster), ["a", "a", "a", ""]);
@@ -21,8 +20,7 @@ fn data_flows_along_a_chain() {
 /// §3.3 and §2.7.2.
 #[test]
 fn a_failed_append_leaves_duplicates_and_a_gap_that_a_reader_can_skip() {
-    let mut cluster = Cluster::with("5");
-    cluster.play("invoke c1 append a; 9; drop n2>n4 Apply#1; 300; invoke c1 read 1; 10");
+    let cluster = Cluster::with("5").after("invoke c1 append a; 9; drop n2>n4 Apply#1; 300; invoke c1 read 1; 10");
     assert_eq!(copies(&cluster), ["aa", "aa", "_a", ""]);
     assert_eq!([cluster.fact("c1", "read").concat(), cluster.fact("c1", "unique").concat()], ["aa", "a"]);
     assert_eq!(cluster.broken(), None);
@@ -47,16 +45,14 @@ fn a_heartbeat_from_before_a_new_chunk_does_not_cost_it_a_copy() {
 
 #[test]
 fn a_suspect_keeps_one_of_the_last_two_copies() {
-    let mut cluster = Cluster::with("3");
-    cluster.play("invoke c1 append a; 50; cut n2|n3; invoke c1 append b; 3000");
+    let cluster = Cluster::with("3").after("invoke c1 append a; 50; cut n2|n3; invoke c1 append b; 3000");
     assert_eq!(["n2", "n3"].map(|server| cluster.fact(server, "records").concat().starts_with('a')), [true, true]);
 }
 
 /// §4.3 and §4.5.
 #[test]
 fn a_lost_copy_is_replaced_and_deleted_when_it_comes_back() {
-    let mut cluster = Cluster::with("5");
-    cluster.play("invoke c1 append a; 20; crash n3; 600; invoke c1 append b; 600");
+    let mut cluster = Cluster::with("5").after("invoke c1 append a; 20; crash n3; 600; invoke c1 append b; 600");
     assert_eq!(copies(&cluster), ["ab", "a", "ab", "ab"]);
     assert_eq!(copies(cluster.play("restart n3; 200")), ["ab", "", "ab", "ab"]);
     assert_eq!(copies(cluster.play("wipe n2; restart n2; 700")).iter().filter(|copy| *copy == "ab").count(), 3);
@@ -68,11 +64,8 @@ fn a_chunk_with_one_copy_is_repaired_before_one_with_two() {
     let mut cluster = Cluster::with("6 chunk-size=1");
     // Chunk 1 is on n2 to n4, and chunk 2 on n3 to n5. The master learns about both crashes at once.
     cluster.play("invoke c1 append a; invoke c1 append b; 500; crash n4; crash n5; crash n1; restart n1; 1000");
-    let clones =
-        cluster.sent().filter_map(
-            |(.., message)| if let Message::Clone { handle, .. } = message { Some(handle.chunk) } else { None },
-        );
-    assert_eq!(clones.collect::<Vec<_>>(), [2, 1, 2]);
+    let cloned = |it: &Message| if let Message::Clone { handle, .. } = it { Some(handle.chunk) } else { None };
+    assert_eq!(cluster.find_in_sent(cloned), [2, 1, 2]);
 }
 
 #[test]
@@ -85,8 +78,7 @@ fn an_append_gets_around_a_cut_link_through_the_spare_server() {
 /// §2.4.
 #[test]
 fn a_client_reads_a_chunk_again_without_the_master() {
-    let mut cluster = Cluster::with("5");
-    cluster.play("invoke c1 append a; invoke c1 read 1; 50; crash n1; invoke c1 read 1; 10");
+    let cluster = Cluster::with("5").after("invoke c1 append a; invoke c1 read 1; 50; crash n1; invoke c1 read 1; 10");
     assert!(cluster.holds(r#"{"answered": {"client": "c1", "times": 3}}"#));
 }
 
@@ -95,10 +87,8 @@ fn a_remembered_location_can_lead_to_a_stale_copy() {
     let mut cluster = Cluster::with("5 clients=2");
     cluster.play("invoke c1 append a; invoke c1 read 1; 50; cut n1|n3; 1000; invoke c2 append b; 500");
     assert!(cluster.holds(r#"{"answered": {"client": "c2"}}"#));
-    assert_eq!(
-        (cluster.play("invoke c1 read 1; 10").fact("c1", "read").concat(), cluster.broken()),
-        ("a".into(), None)
-    );
+    assert_eq!(cluster.play("invoke c1 read 1; 10").fact("c1", "read").concat(), "a");
+    assert_eq!(cluster.broken(), None);
 }
 
 #[test]

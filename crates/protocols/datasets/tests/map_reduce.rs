@@ -13,10 +13,8 @@ const JOB: &str = "invoke c1 count to be or not to be";
 const COUNTED: &str = r#"{"counted": {}}"#;
 
 fn assigned(cluster: &Cluster) -> String {
-    let tasks = cluster.sent().filter_map(|(.., message)| {
-        if let Message::Assign { attempt, .. } = message { Some(attempt.task.to_string()) } else { None }
-    });
-    tasks.collect::<Vec<_>>().join(" ")
+    let task = |it: &_| if let Message::Assign { attempt, .. } = it { Some(attempt.task.to_string()) } else { None };
+    cluster.find_in_sent(task).join(" ")
 }
 
 #[test]
@@ -27,12 +25,8 @@ fn random_texts_with_random_crashes_are_counted_as_by_a_plain_loop() {
             (0..=random.below(40)).map(|_| ["a", "rose", "is", "to", "be", "größe"][random.below(6)]).collect();
         let mut expected: BTreeMap<&str, u32> = BTreeMap::new();
         words.iter().for_each(|word| *expected.entry(word).or_default() += 1);
-        let mut cluster = Cluster::with(&format!(
-            "{} maps={} reduces={}",
-            3 + random.below(4),
-            1 + random.below(4),
-            1 + random.below(2)
-        ));
+        let (servers, maps, reduces) = (3 + random.below(4), 1 + random.below(4), 1 + random.below(2));
+        let mut cluster = Cluster::with(&format!("{servers} maps={maps} reduces={reduces}"));
         cluster.play(&format!("invoke c1 count {}", words.join(" ")));
         for _ in 0..4 {
             let node = 1 + random.below(cluster.run.world().members().servers.into());
@@ -59,8 +53,7 @@ fn people_can_type_sentences() {
 /// §3.3.
 #[test]
 fn a_dead_workers_map_is_repeated_but_not_its_reduce() {
-    let mut cluster = Cluster::with("5 backups=0");
-    cluster.play(&format!("{JOB}; 150; invoke c1 slow n4"));
+    let mut cluster = Cluster::with("5 backups=0").after(&format!("{JOB}; 150; invoke c1 slow n4"));
     cluster.until(r#"{"done": "R1"}"#);
     cluster.play("crash n3").until(COUNTED);
     assert_eq!(assigned(&cluster), "M1 M2 M3 R1 R2 M1");
@@ -90,14 +83,9 @@ fn a_worker_that_cant_publish_doesnt_block_the_job() {
 fn a_client_that_has_waited_goes_before_the_next_job_of_another() {
     let mut cluster = Cluster::with("clients=2");
     cluster.play(JOB).play("invoke c1 count a rose; 10; invoke c2 count a rose is a rose; 3000");
-    let mut clients = Vec::from_iter(
-        cluster
-            .sent()
-            .filter(|(.., message)| matches!(message, Message::Finished { .. }))
-            .map(|(_, to, _)| to.to_string()),
-    );
+    let mut clients = cluster.receivers("Finished");
     clients.dedup();
-    assert_eq!(clients, ["c1", "c2", "c1"]);
+    assert_eq!(clients, [1, 2, 1].map(NodeId::client));
 }
 
 /// The last of n exponential tasks ends after 1 + 1/2 + … + 1/n times their mean.
@@ -138,8 +126,7 @@ fn only_with_pieces_does_the_master_need_its_link_to_the_file_system() {
     let endurance = MapReduce::ENDURANCE.expect("it's declared");
     let cut = LastingFault::Cut { from: NodeId::server(1), to: NodeId::server(2), both: true };
     for (args, is_needed) in [("pieces=0", false), ("pieces=1", true)] {
-        let mut cluster = Cluster::with(args);
-        cluster.play("cut n1|n2; invoke c1 count to be; 3000");
+        let cluster = Cluster::with(args).after("cut n1|n2; invoke c1 count to be; 3000");
         let world = cluster.run.world();
         let is_declared = endurance.limits.iter().any(|limit| (limit.covers)(world.config(), cut));
         assert_eq!((world.node(NodeId::server(2)).disk.output.is_empty(), is_declared), (is_needed, is_needed));

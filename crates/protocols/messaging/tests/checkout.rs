@@ -13,8 +13,7 @@ fn has_status(cluster: &Cluster, customer: &str, status: &str) -> bool {
 
 #[test]
 fn an_order_waits_in_the_outbox_through_a_crash_of_both_ends() {
-    let mut cluster = Cluster::with("5");
-    cluster.play("5; crash n1; invoke c1 buy; 50; crash n2; 50");
+    let mut cluster = Cluster::with("5").after("5; crash n1; invoke c1 buy; 50; crash n2; 50");
     assert_eq!(cluster.fact("n2", "outbox"), ["reserve"]);
     cluster.play("restart n2; restart n1; 500");
     assert_eq!([cluster.fact("n3", "shipped"), cluster.fact("n5", "statement")], [["c1"], ["charge"]]);
@@ -32,8 +31,7 @@ fn a_crash_of_any_server_at_any_moment_ends_with_one_ticket_and_one_charge() {
 
 #[test]
 fn a_reservation_is_visible_to_other_orders_until_it_is_released() {
-    let mut cluster = Cluster::with("5 tickets=1");
-    cluster.play("5; invoke c1 buy-with-bad-card; 1; invoke c2 buy; 100");
+    let mut cluster = Cluster::with("5 tickets=1").after("5; invoke c1 buy-with-bad-card; 1; invoke c2 buy; 100");
     assert!(has_status(&cluster, "c1", "declined") && has_status(&cluster, "c2", "sold-out"));
     cluster.play("invoke c2 buy; 100");
     assert_eq!(cluster.fact("n3", "shipped"), ["c2"]);
@@ -41,8 +39,7 @@ fn a_reservation_is_visible_to_other_orders_until_it_is_released() {
 
 #[test]
 fn a_deadline_frees_the_ticket_while_the_payment_service_is_down() {
-    let mut cluster = Cluster::with("5 tickets=1");
-    cluster.play("5; crash n4; invoke c1 buy; 1100");
+    let mut cluster = Cluster::with("5 tickets=1").after("5; crash n4; invoke c1 buy; 1100");
     assert!(has_status(&cluster, "c1", "timed-out") && cluster.holds(r#"{"free": 1}"#));
     cluster.play("restart n4; 500");
     assert_eq!(cluster.fact("n5", "statement"), ["charge", "refund"]);

@@ -164,8 +164,7 @@ fn without_acks_a_healthy_cluster_gets_all_records_in_order() {
 #[test]
 fn without_acks_a_producer_loses_one_record_and_finds_the_new_leader() {
     for restart in ["restart n2", "0"] {
-        let mut cluster = Cluster::with("4 acks=0");
-        cluster.play(&format!("100; crash n2; 900; {restart}; 2000"));
+        let mut cluster = Cluster::with("4 acks=0").after(&format!("100; crash n2; 900; {restart}; 2000"));
         cluster.play("invoke c1 produce a; 1000; invoke c1 produce b; 1000; invoke c1 produce c; 1000");
         assert_eq!(cluster.fact("n3", "log"), ["b", "c"], "{restart}");
     }

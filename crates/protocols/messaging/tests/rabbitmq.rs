@@ -1,21 +1,21 @@
 //! Compares our redeliveries with those of Debian's RabbitMQ, through its STOMP plugin. `cargo xtask test --release` gets the
 //! server, and names its folder in `RABBITMQ`.
 
-use std::{thread, time::Duration};
-
 use std::{
     collections::{BTreeMap, VecDeque},
     env, fs,
     io::{BufRead, BufReader, Write},
     net::TcpStream,
     process::Command,
+    thread,
+    time::Duration,
 };
 
 use quorum_messaging::work_queue::{Message, WorkQueue};
 use quorum_testing::{
     process::{Process, free_address},
     random::Random,
-    timed::Cluster,
+    timed::{Cluster, scenario},
 };
 
 fn start_rabbitmq() -> Process {
@@ -102,12 +102,8 @@ fn rabbitmq_redelivers_as_our_queue_does() {
         };
         let (mut consumer, mut open, mut compared) = (subscribe(), VecDeque::new(), 0);
         // Time stands still, so the consumer only finishes a job when it's told to.
-        let mut ours = Cluster::<WorkQueue>::of(quorum_testing::timed::scenario::<WorkQueue>(
-            &format!("3 prefetch={prefetch} limit=20"),
-            seed,
-            0,
-        ));
-        ours.happened = Some(Vec::new());
+        let args = format!("3 prefetch={prefetch} limit=20");
+        let mut ours = Cluster::<WorkQueue>::recording(scenario::<WorkQueue>(&args, seed, 0));
         for step in 0..16 {
             match random.below(5) {
                 0 => {
@@ -129,16 +125,12 @@ fn rabbitmq_redelivers_as_our_queue_does() {
                 }
                 _ => {}
             }
-            let deliveries = ours
-                .sent()
-                .filter_map(|(.., message)| if let Message::Deliver(it) = message { Some(it) } else { None });
-            for expected in deliveries.skip(compared) {
+            let deliveries =
+                ours.find_in_sent(|it| if let Message::Deliver(it) = it { Some(it.clone()) } else { None });
+            for expected in deliveries.into_iter().skip(compared) {
                 let (headers, body) = consumer.delivery();
-                assert_eq!(
-                    (&*body, headers["redelivered"] == "true"),
-                    (&*expected.job.name, expected.is_redelivered),
-                    "seed {seed}"
-                );
+                let is_redelivered = headers["redelivered"] == "true";
+                assert_eq!((&*body, is_redelivered), (&*expected.job.name, expected.is_redelivered), "seed {seed}");
                 open.push_back(headers["ack"].clone());
                 (compared, redeliveries) = (compared + 1, redeliveries + u32::from(expected.is_redelivered));
             }

@@ -21,24 +21,19 @@ fn answered(args: &str, request: &str) -> Cluster {
 
 /// The provider's answers, each with its key.
 fn answers(cluster: &Cluster) -> Vec<(u32, Answer)> {
-    let messages = cluster.sent().map(|(.., message)| message);
-    messages
-        .filter_map(|it| if let Message::Answer { key, answer } = *it { Some((key, answer)) } else { None })
-        .collect()
+    cluster.find_in_sent(|it| if let Message::Answer { key, answer } = *it { Some((key, answer)) } else { None })
 }
 
 #[test]
 fn a_retry_after_a_connection_error_does_not_repeat_the_operation() {
-    let mut cluster = answered("5", "buy");
-    cluster.play("drop n5>n4 Answer#1; 500");
+    let cluster = answered("5", "buy").after("drop n5>n4 Answer#1; 500");
     assert_eq!(answers(&cluster), [(1, Succeeded), (1, Succeeded)]);
     assert_eq!(cluster.fact("n5", "statement"), ["charge"]);
 }
 
 #[test]
 fn the_first_result_is_saved_even_if_it_is_a_failure() {
-    let mut cluster = answered("5", "buy-with-bad-card");
-    cluster.play("drop n5>n4 Answer#1; crash n5; restart n5; 500");
+    let cluster = answered("5", "buy-with-bad-card").after("drop n5>n4 Answer#1; crash n5; restart n5; 500");
     assert_eq!(answers(&cluster), [(1, Declined), (1, Declined)]);
     let happened = cluster.happened.iter().flatten();
     let executions = happened.filter(|event| matches!(event, TraceEvent::Wrote { write: Write::Execute(..), .. }));
@@ -47,8 +42,7 @@ fn the_first_result_is_saved_even_if_it_is_a_failure() {
 
 #[test]
 fn only_the_key_identifies_a_retry() {
-    let mut cluster = answered("5 key-after-charge", "buy");
-    cluster.play("crash n4; 5; restart n4; 500");
+    let cluster = answered("5 key-after-charge", "buy").after("crash n4; 5; restart n4; 500");
     assert_eq!(answers(&cluster), [(1, Succeeded), (2, Succeeded)]);
     assert_eq!(cluster.fact("n5", "statement"), ["charge", "charge"]);
 }
@@ -56,8 +50,7 @@ fn only_the_key_identifies_a_retry() {
 #[test]
 fn a_key_is_only_pruned_once_it_is_old_enough_and_then_starts_a_new_request() {
     for (downtime, charges) in [(290, 1), (310, 2)] {
-        let mut cluster = answered("5 key-life=300", "buy");
-        cluster.play(&format!("crash n4; {downtime}; restart n4; 100"));
+        let cluster = answered("5 key-life=300", "buy").after(&format!("crash n4; {downtime}; restart n4; 100"));
         assert_eq!(answers(&cluster), [(1, Succeeded), (1, Succeeded)]);
         assert_eq!(cluster.fact("n5", "statement").len(), charges, "after {downtime} ms");
     }
@@ -66,8 +59,7 @@ fn a_key_is_only_pruned_once_it_is_old_enough_and_then_starts_a_new_request() {
 #[test]
 fn a_known_key_with_other_parameters_is_an_error() {
     // With a new disk, the payment service starts at key 1 again.
-    let mut cluster = answered("5", "buy");
-    cluster.play("100; wipe n4; restart n4; invoke c2 buy; 500");
+    let cluster = answered("5", "buy").after("100; wipe n4; restart n4; invoke c2 buy; 500");
     assert_eq!(answers(&cluster), [(1, Succeeded), (1, KeyMismatch)]);
     assert_eq!(cluster.fact("n5", "paid c2"), ["0"]);
 }

@@ -43,8 +43,7 @@ fn a_clock_keeps_its_jump_through_a_crash() {
 #[test]
 fn a_transfer_survives_the_crash_of_its_coordinators_leader_at_any_moment() {
     for ms in (0..14).chain([50, 105, 108, 110]) {
-        let mut cluster = Cluster::with("6");
-        cluster.play(&format!("130; invoke c1 transfer x 30; {ms}; crash n1; 3000"));
+        let cluster = Cluster::with("6").after(&format!("130; invoke c1 transfer x 30; {ms}; crash n1; 3000"));
         assert!(cluster.holds(ANSWERED), "after {ms} ms");
         assert_eq!(balances(&cluster, ["n2", "n4"]), ["70", "130"], "after {ms} ms");
     }
@@ -87,8 +86,7 @@ fn the_older_of_two_withdrawals_wins_and_the_younger_one_finds_too_little() {
 fn without_commit_wait_a_read_sees_an_effect_without_its_cause() {
     let script = "pause n1; pause n2; invoke c1 read; 5; invoke c3 put x 1; resume n1; 5; invoke c3 put y 2; \
                   cut c1>n2; resume n2; 5; heal c1>n2; 900";
-    let mut cluster = Cluster::with("2 clients=3 mutant=no-commit-wait");
-    cluster.play(script);
+    let cluster = Cluster::with("2 clients=3 mutant=no-commit-wait").after(script);
     let (_, why) = cluster.run.monitor().violation(cluster.run.world()).expect("a violation");
     assert!(why.to_string().contains("causal-reverse"), "{why}");
     assert_eq!(Cluster::with("2 clients=3").play(script).broken(), None);

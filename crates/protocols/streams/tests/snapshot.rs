@@ -70,8 +70,7 @@ fn every_snapshot_is_the_state_after_the_events_before_the_cut() {
     for seed in 0..300 {
         let (mut random, mut scenario) = (Random(seed), scenario::<Snapshot>("0 clients=4", seed, 1_000));
         scenario.network.default.jitter_us = 30_000;
-        let mut cluster = Cluster::of(scenario);
-        cluster.happened = Some(Vec::new());
+        let mut cluster = Cluster::recording(scenario);
         for _ in 0..60 {
             let [bank, to, coins, ms] = [4, 4, 4, 6].map(|bound| 1 + random.below(bound));
             let request = if random.below(12) == 0 { "snapshot".to_owned() } else { format!("pay c{to} {coins}") };

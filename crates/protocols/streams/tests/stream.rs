@@ -8,16 +8,14 @@ type Cluster = quorum_testing::timed::Cluster<Stream>;
 
 #[test]
 fn a_receipt_is_only_visible_once_its_checkpoint_is_complete() {
-    let mut cluster = Cluster::with("3 clients=2");
-    cluster.play("invoke c1 order; 150");
+    let mut cluster = Cluster::with("3 clients=2").after("invoke c1 order; 150");
     assert!(cluster.holds(r#"{"count": 1}"#) && cluster.fact("n3", "receipts").is_empty());
     assert_eq!(cluster.play("60").fact("n3", "receipts"), ["a1"]);
 }
 
 #[test]
 fn an_order_behind_a_barrier_waits_for_the_other_barrier() {
-    let mut cluster = Cluster::with("3 clients=2");
-    cluster.play("pause c2; 210; invoke c1 order; 50");
+    let mut cluster = Cluster::with("3 clients=2").after("pause c2; 210; invoke c1 order; 50");
     assert!(cluster.holds(r#"{"all": [{"holds-back": {}}, {"count": 0}]}"#));
     assert!(
         cluster.play("resume c2; 10").holds(r#"{"all": [{"checkpoint": 1}, {"count": 1}, {"not": {"receipts": 1}}]}"#)

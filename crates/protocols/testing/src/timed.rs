@@ -25,7 +25,7 @@ pub fn scenario<P: LabProtocol>(args: &str, seed: u64, latency_us: Micros) -> Sc
 impl<P: LabProtocol> Cluster<P> {
     /// A cluster in which a message takes 1 ms, and which keeps what happens.
     pub fn with(args: &str) -> Self {
-        Self { happened: Some(Vec::new()), ..Self::of(scenario::<P>(args, 1, 1_000)) }
+        Self::recording(scenario::<P>(args, 1, 1_000))
     }
 
     /// A cluster for this scenario.
@@ -33,10 +33,22 @@ impl<P: LabProtocol> Cluster<P> {
         Self { run: Run::new(scenario).expect("a valid scenario"), trace: Trace::default(), now: 0, happened: None }
     }
 
+    /// The same, but it keeps what happens.
+    pub fn recording(scenario: Scenario) -> Self {
+        Self { happened: Some(Vec::new()), ..Self::of(scenario) }
+    }
+
     /// A cluster for a scenario in `tests/runs`, which `quorum run` can play too.
     pub fn from_file(name: &str) -> Self {
         let json = std::fs::read_to_string(crate::files::path("tests/runs").join(name)).expect("the file exists");
-        Self { happened: Some(Vec::new()), ..Self::of(serde_json::from_str(&json).expect("a scenario")) }
+        Self::recording(serde_json::from_str(&json).expect("a scenario"))
+    }
+
+    /// This cluster after it has [played](Self::play) a script.
+    #[must_use]
+    pub fn after(mut self, script: &str) -> Self {
+        self.play(script);
+        self
     }
 
     /// Runs actions and waits, such as `pause n2; 500; resume n2`. A wait is in milliseconds.
@@ -79,6 +91,11 @@ impl<P: LabProtocol> Cluster<P> {
             TraceEvent::Sent { from, to, message } => Some((*from, *to, message)),
             _ => None,
         })
+    }
+
+    /// What `pick` finds in the messages that were sent, in order.
+    pub fn find_in_sent<T>(&self, pick: impl Fn(&P::Message) -> Option<T>) -> Vec<T> {
+        self.sent().filter_map(|(.., message)| pick(message)).collect()
     }
 
     /// The receivers of the messages of one kind, in order.

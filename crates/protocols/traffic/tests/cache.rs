@@ -33,10 +33,8 @@ fn a_read_is_stale_until_the_deletion_gets_through_even_after_a_crash() {
     cluster.play("invoke c2 put pizza 10; 50; invoke c1 get pizza; 50; cut n1|n2; invoke c2 put pizza 12; 50");
     assert_eq!(cluster.play("invoke c1 get pizza; 50").fact("c1", "shown"), ["10"]);
     assert!(cluster.holds(r#"{"all": [{"stored": {"key": "pizza", "value": "12"}}, {"cached": {"key": "pizza"}}]}"#));
-    assert_eq!(
-        cluster.play("crash n2; heal n1|n2; restart n2; 5; invoke c1 get pizza; 50").fact("c1", "shown"),
-        ["12"]
-    );
+    cluster.play("crash n2; heal n1|n2; restart n2; 5; invoke c1 get pizza; 50");
+    assert_eq!(cluster.fact("c1", "shown"), ["12"]);
 }
 
 #[test]
@@ -82,10 +80,8 @@ fn a_writer_that_deletes_reads_its_own_write_before_the_databases_deletion_arriv
     for (deletes, shown) in [(0, "10"), (1, "12")] {
         let mut cluster = Cluster::with(&format!("load=0 writer-deletes={deletes}"));
         cluster.play("invoke c1 put pizza 10; 50; invoke c1 get pizza; 50; cut n1|n2; invoke c1 put pizza 12; 50");
-        assert_eq!(
-            (cluster.play("invoke c1 get pizza; 50").fact("c1", "shown").concat(), cluster.broken()),
-            (shown.to_owned(), None)
-        );
+        assert_eq!(cluster.play("invoke c1 get pizza; 50").fact("c1", "shown").concat(), shown);
+        assert_eq!(cluster.broken(), None);
     }
 }
 

@@ -3,8 +3,7 @@
 use quorum_kernel::{Inspect, NodeId};
 use quorum_traffic::load_balancer::{BALANCER, LoadBalancer};
 
-use crate::harness::HasUsers;
-use crate::harness::scenario;
+use crate::harness::{HasUsers, scenario};
 
 type Cluster = crate::harness::Cluster<LoadBalancer>;
 
@@ -14,9 +13,8 @@ pub fn order(cluster: &Cluster) -> String {
 }
 
 fn after_jobs(args: &str, first: &str, jobs: usize) -> Cluster {
-    let mut cluster = Cluster::with(&format!("4 load=0 lengths=0 timeout=5000 probe=0 {args}"));
-    cluster.play(first).play(&vec!["invoke c1 job; 60"; jobs].join(";"));
-    cluster
+    let cluster = Cluster::with(&format!("4 load=0 lengths=0 timeout=5000 probe=0 {args}"));
+    cluster.after(first).after(&vec!["invoke c1 job; 60"; jobs].join(";"))
 }
 
 #[test]

@@ -23,8 +23,7 @@ fn pages_equal_those_of_one_sorted_list_for_any_number_of_shards() {
 #[test]
 fn the_other_copy_answers_for_one_that_is_down_or_recovering() {
     for fault in ["crash n4", "crash n4; restart n4"] {
-        let mut cluster = Cluster::with("load=0 slow-percent=0 hedge=0");
-        cluster.play(fault).play("5; invoke c1 find peanut; 20");
+        let cluster = Cluster::with("load=0 slow-percent=0 hedge=0").after(fault).after("5; invoke c1 find peanut; 20");
         assert!(cluster.holds(r#"{"found": "satay"}"#), "{fault}");
     }
 }
@@ -42,8 +41,7 @@ fn without_a_shard_a_search_fails_or_says_that_it_is_partial() {
 
 #[test]
 fn a_hedge_only_goes_to_the_shards_that_are_late() {
-    let mut cluster = Cluster::with("load=0 slow-percent=0 hedge=50");
-    cluster.play("pause n4; invoke c1 find peanut; 70");
+    let cluster = Cluster::with("load=0 slow-percent=0 hedge=50").after("pause n4; invoke c1 find peanut; 70");
     let asked: Vec<u8> = cluster.receivers("Query").iter().map(|to| to.number()).collect();
     assert_eq!((asked, cluster.score()), (vec![2, 4, 6, 5], (1, 0)));
     assert!(cluster.holds(r#"{"all": [{"hedges": 1}, {"not": {"hedges": 2}}]}"#));

@@ -59,9 +59,7 @@ fn each_call_gets_the_time_that_is_left() {
     let deadlines = |args: &str| -> Vec<Option<u32>> {
         let mut cluster = quiet(&format!("3 {args} timeout=30000 attempt-timeout=60000"));
         cluster.play("invoke c1 work n1 7000; invoke c1 work n2 4000; 2; invoke c1 visit; 12000");
-        let calls =
-            cluster.sent().filter_map(|(.., message)| if let Message::Call(it) = message { Some(it.ms) } else { None });
-        calls.collect()
+        cluster.find_in_sent(|message| if let Message::Call(it) = message { Some(it.ms) } else { None })
     };
     assert_eq!(deadlines(""), [30_000, 23_000, 19_000].map(Some));
     assert_eq!(deadlines("renews-deadline"), [30_000, 60_000, 60_000].map(Some));
@@ -90,8 +88,7 @@ fn a_deadline_saves_the_work_for_a_user_who_has_left() {
 
 #[test]
 fn a_request_takes_as_long_as_its_slowest_branch() {
-    let mut cluster = quiet("6 fan-out=2");
-    cluster.play("invoke c1 work n5 100; invoke c1 work n6 70; 2; invoke c1 visit; 500");
+    let cluster = quiet("6 fan-out=2").after("invoke c1 work n5 100; invoke c1 work n6 70; 2; invoke c1 visit; 500");
     // Three services on the path, and six messages.
     assert_eq!(cluster.users().score.total_ms, 10 + 10 + 100 + 6);
     assert_eq!(cluster.receivers("Call"), [1, 2, 3, 4, 5, 6].map(NodeId::server));

@@ -2,8 +2,7 @@
 
 use quorum_traffic::{load_balancer::LoadBalancer, search::Search};
 
-use crate::harness::HasUsers;
-use crate::harness::{Cluster, scenario};
+use crate::harness::{Cluster, HasUsers, scenario};
 
 /// The mean time in the system with four workers, in mean service times, at 50, 80 and 90 % of capacity. Random is M/M/1,
 /// round robin E4/M/1, and the shared queue M/M/4. The other two have no formula, and come from a separate simulation.

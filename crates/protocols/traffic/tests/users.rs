@@ -4,8 +4,7 @@ use quorum_kernel::{Inspect, NodeId};
 use quorum_sim::History;
 use quorum_traffic::{load_balancer::LoadBalancer, users::breaker::Breaker};
 
-use crate::harness::HasUsers;
-use crate::harness::scenario;
+use crate::harness::{HasUsers, scenario};
 
 type Cluster = crate::harness::Cluster<LoadBalancer>;
 
@@ -45,8 +44,7 @@ fn a_wait_includes_failed_attempts_and_a_late_answer_is_useless() {
 
 #[test]
 fn backoffs_are_random_and_double() {
-    let mut cluster = Cluster::with("load=0 retries=4 budget=0 timeout=1 backoff=100");
-    cluster.play("crash n1");
+    let mut cluster = Cluster::with("load=0 retries=4 budget=0 timeout=1 backoff=100").after("crash n1");
     let mut total = 0;
     for _ in 0..200 {
         cluster.play("invoke c1 job");

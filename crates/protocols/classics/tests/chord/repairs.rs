@@ -6,9 +6,7 @@ use quorum_testing::timed::Cluster;
 const CORRECT: &str = r#"{"ring-correct": {}}"#;
 
 fn after(args: &str, script: &str) -> Cluster<Chord> {
-    let mut cluster = Cluster::with(args);
-    cluster.play(script);
-    cluster
+    Cluster::with(args).after(script)
 }
 
 /// §5.1: Until stabilization has finished, a lookup can name the old owner.

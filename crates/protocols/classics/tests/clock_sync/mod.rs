@@ -25,9 +25,7 @@ fn network(args: &str, there: usize, back: usize) -> Cluster {
     let mut scenario = scenario::<ClockSync>(args, 1, back as u64 * 1_000);
     let link = Link { latency_us: there as u64 * 1_000, ..scenario.network.default };
     scenario.network.links.insert("c1>n1".to_owned(), link);
-    let mut cluster = Cluster::of(scenario);
-    cluster.happened = Some(Vec::new());
-    cluster
+    Cluster::recording(scenario)
 }
 
 fn fact(cluster: &Cluster, name: &str) -> i64 {
@@ -40,8 +38,7 @@ fn check_exchanges(method: u32, check: impl Fn(&Cluster, [i64; 3])) {
         let mut random = Random(seed);
         let [there, work, back] = [1 + random.below(300), random.below(100), 1 + random.below(300)];
         let args = format!("method={method} work={work} behind={} timeout=1000", random.below(500));
-        let mut cluster = network(&args, there, back);
-        cluster.play("invoke c1 sync; 1000");
+        let cluster = network(&args, there, back).after("invoke c1 sync; 1000");
         assert_eq!(cluster.broken(), None, "seed {seed}");
         check(&cluster, [there, work, back].map(|ms| ms as i64));
     }
@@ -98,7 +95,6 @@ fn the_timeout_limits_the_error_on_any_network() {
 
 #[test]
 fn a_clock_that_jumps_during_an_exchange_breaks_the_bound() {
-    let mut cluster = network("", 10, 10);
-    cluster.play("100; invoke c1 sync; 5; clock c1 -50ms; 100");
+    let cluster = network("", 10, 10).after("100; invoke c1 sync; 5; clock c1 -50ms; 100");
     assert_eq!(cluster.broken(), Some("honest-bound"));
 }

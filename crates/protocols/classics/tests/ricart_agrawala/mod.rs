@@ -25,14 +25,12 @@ fn scripts() {
 fn busy_run(nodes: usize, entries: usize, seed: u64) -> Cluster {
     let mut scenario = scenario::<RicartAgrawala>(&format!("clients={nodes} hold=10 timeout=5000"), seed, 1_000);
     scenario.network.default.jitter_us = 30_000;
-    let mut cluster = Cluster::of(scenario);
-    cluster.happened = Some(Vec::new());
+    let mut cluster = Cluster::recording(scenario);
     let mut random = Random(seed);
     for _ in 0..entries {
         cluster.play(&format!("invoke c{} lock; {}", 1 + random.below(nodes), random.below(30)));
     }
-    cluster.play("3000");
-    cluster
+    cluster.after("3000")
 }
 
 /// Each entry's number and node, in the order of the entries.
@@ -81,8 +79,7 @@ fn a_free_lock_takes_a_round_trip_and_a_handover_takes_one_message() {
 
 #[test]
 fn one_idle_node_that_is_down_blocks_the_lock_until_it_restarts() {
-    let mut cluster = Cluster::with("clients=3");
-    cluster.play("crash c3; invoke c1 lock; 10000");
+    let mut cluster = Cluster::with("clients=3").after("crash c3; invoke c1 lock; 10000");
     assert!(entries(&cluster).is_empty() && cluster.holds(r#"{"waits": {"node": "c1"}}"#));
     cluster.play("restart c3; 600");
     assert_eq!(entries(&cluster), [(1, NodeId::client(1))]);

@@ -16,12 +16,9 @@ fn of_two_writes_that_name_the_same_version_only_the_first_succeeds() {
     let mut cluster = Cluster::with("6 clients=2");
     cluster
         .play("100; invoke c1 scale-if web 1 0; 100; invoke c1 scale-if web 2 1; 1; invoke c2 scale-if web 3 1; 100");
-    let replies = cluster
-        .happened
-        .iter()
-        .flatten()
-        .filter_map(|event| if let TraceEvent::Replied { reply, .. } = event { Some(*reply) } else { None });
-    assert_eq!(Vec::from_iter(replies), [Outcome::Done, Outcome::Done, Outcome::Conflict]);
+    let reply = |event: &_| if let TraceEvent::Replied { reply, .. } = event { Some(*reply) } else { None };
+    let replies = Vec::from_iter(cluster.happened.iter().flatten().filter_map(reply));
+    assert_eq!(replies, [Outcome::Done, Outcome::Done, Outcome::Conflict]);
     assert_eq!(cluster.fact("n1", "wanted web"), ["2"]);
 }
 
@@ -37,8 +34,7 @@ fn the_standby_only_acts_once_the_lease_has_run_out() {
 #[test]
 fn a_leader_that_is_cut_off_stops_before_the_standby_starts_but_a_paused_one_does_not() {
     for (fault, broken) in [("isolate", None), ("pause", Some("one-controller"))] {
-        let mut cluster = Cluster::with("7 standby=1");
-        cluster.play(&format!("1000; {fault} n4; 2000"));
+        let cluster = Cluster::with("7 standby=1").after(&format!("1000; {fault} n4; 2000"));
         let lease = cluster.run.world().node(NodeId::server(1)).disk.objects.lease;
         assert_eq!((lease.map(|lease| lease.holder.node.number()), cluster.broken()), (Some(7), broken));
     }

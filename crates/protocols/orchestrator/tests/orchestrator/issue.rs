@@ -47,8 +47,7 @@ fn a_list_from_a_cache_runs_the_pod_twice() {
 
 #[test]
 fn a_list_from_the_store_waits_for_an_api_server_that_reaches_it() {
-    let mut cluster = until_the_list("");
-    cluster.run("settle");
+    let mut cluster = until_the_list("").after("settle");
     assert!(!cluster.holds(r#"{"listed": {"node": "n5"}}"#));
     cluster.run("fire n5 retry; settle");
     assert!(cluster.holds(r#"{"listed": {"node": "n5"}}"#));

@@ -23,8 +23,7 @@ fn with_a_pod() -> Cluster<Orchestrator> {
 #[test]
 fn the_store_survives_the_loss_of_any_server_which_then_catches_up() {
     for number in STORES {
-        let mut cluster = with_a_pod();
-        cluster.play(&format!("crash n{number}; invoke c1 scale web 9; 5000"));
+        let mut cluster = with_a_pod().after(&format!("crash n{number}; invoke c1 scale web 9; 5000"));
         assert_eq!(running(cluster.run.world()).len(), 10, "without n{number}");
         cluster.play(&format!("restart n{number}; 1000"));
         assert_eq!(versions(&cluster), [12; 3]);
@@ -33,8 +32,7 @@ fn the_store_survives_the_loss_of_any_server_which_then_catches_up() {
 
 #[test]
 fn without_a_majority_nothing_changes_but_the_pods_keep_running() {
-    let mut cluster = with_a_pod();
-    cluster.play("crash n1; crash n7; invoke c1 scale db 0; 5000");
+    let mut cluster = with_a_pod().after("crash n1; crash n7; invoke c1 scale db 0; 5000");
     assert_eq!((running(cluster.run.world()).len(), versions(&cluster)), (1, [2; 3]));
     cluster.play("restart n7; 5000");
     assert_eq!(running(cluster.run.world()), [""; 0]);

@@ -15,16 +15,14 @@ const N2: NodeId = NodeId::server(2);
 /// value."
 #[test]
 fn a_smaller_term_is_updated_to_the_larger_value() {
-    let mut cluster = Harness::of(3, 0);
-    cluster.run("fire n1 election\nfire n1 election\ndeliver n1>n2 RequestVote#2");
+    let cluster = Harness::of(3, 0).after("fire n1 election\nfire n1 election\ndeliver n1>n2 RequestVote#2");
     assert_eq!((cluster.disk(2).term, cluster.disk(2).voted_for), (2, Some(N1)));
 }
 
 /// §5.1: "If a candidate or leader discovers that its term is out of date, it immediately reverts to follower state."
 #[test]
 fn a_leader_with_a_stale_term_reverts_to_follower() {
-    let mut cluster = Harness::of(3, 0);
-    cluster.run("elect n1\nfire n2 election\ndeliver n2>n1 RequestVote#1");
+    let cluster = Harness::of(3, 0).after("elect n1\nfire n2 election\ndeliver n2>n1 RequestVote#1");
     assert!(!cluster.is_leader(1));
     assert_eq!(cluster.disk(1).term, 2);
 }
@@ -58,8 +56,7 @@ fn servers_begin_as_followers() {
 /// votes for itself and issues RequestVote RPCs in parallel to each of the other servers."
 #[test]
 fn a_candidate_increments_its_term_votes_for_itself_and_asks_all_others() {
-    let mut cluster = Harness::of(5, 0);
-    cluster.run("fire n1 election");
+    let cluster = Harness::of(5, 0).after("fire n1 election");
     assert_eq!((cluster.disk(1).term, cluster.disk(1).voted_for), (1, Some(N1)));
     assert!((2..=5).all(|number| cluster.in_flight(&format!("n1>n{number}"), "RequestVote").len() == 1));
 }
@@ -68,8 +65,7 @@ fn a_candidate_increments_its_term_votes_for_itself_and_asks_all_others() {
 /// same term." Servers that are down still count as part of the full cluster.
 #[test]
 fn a_candidate_needs_a_majority_of_the_full_cluster() {
-    let mut cluster = Harness::of(5, 0);
-    cluster.run("crash n4\ncrash n5\nelect n1");
+    let mut cluster = Harness::of(5, 0).after("crash n4\ncrash n5\nelect n1");
     assert!(cluster.is_leader(1), "three of five are a majority");
     cluster.run("crash n3\nelect n2");
     assert!(!cluster.is_leader(2), "two of five aren't a majority, even if only two are up");
@@ -88,8 +84,7 @@ fn each_server_votes_once_per_term_first_come_first_served() {
 /// elections."
 #[test]
 fn a_new_leader_immediately_contacts_all_other_servers() {
-    let mut cluster = Harness::of(3, 0);
-    cluster.run("fire n1 election\ndeliver n1>n2 RequestVote#1\ndeliver n2>n1 Vote#1");
+    let cluster = Harness::of(3, 0).after("fire n1 election\ndeliver n1>n2 RequestVote#1\ndeliver n2>n1 Vote#1");
     assert!((2..=3).all(|number| cluster.in_flight(&format!("n1>n{number}"), "AppendEntries").len() == 1));
 }
 
@@ -141,8 +136,7 @@ fn only_granting_a_vote_resets_the_election_timer() {
 /// of the other servers."
 #[test]
 fn the_leader_appends_then_sends_in_parallel() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run("elect n1\ninvoke c1 put x 1");
+    let mut cluster = Harness::of(3, 1).after("elect n1\ninvoke c1 put x 1");
     let output = cluster.run("deliver c1>n1 Request#1");
     let write = output.find("forces log").expect("n1 writes the entry");
     let first_send = output.find("sends n1>n2 AppendEntries").expect("n1 sends the entry to n2");
@@ -153,8 +147,7 @@ fn the_leader_appends_then_sends_in_parallel() {
 /// servers."
 #[test]
 fn an_entry_is_committed_once_a_majority_has_it() {
-    let mut cluster = Harness::of(5, 1);
-    cluster.run("elect n1\ninvoke c1 put x 1\ndeliver c1>n1 Request#1");
+    let mut cluster = Harness::of(5, 1).after("elect n1\ninvoke c1 put x 1\ndeliver c1>n1 Request#1");
     cluster.run("deliver n1>n2 AppendEntries#2\ndeliver n2>n1 AppendResponse#2");
     assert_eq!(cluster.server(1).commit_index, 1, "two of five have it");
     cluster.run("deliver n1>n3 AppendEntries#2\ndeliver n3>n1 AppendResponse#2");
@@ -175,8 +168,7 @@ fn committing_an_entry_commits_all_earlier_entries() {
 /// AppendEntries RPCs (including heartbeats) so that the other servers eventually find out."
 #[test]
 fn followers_find_out_what_is_committed() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run("elect n1\ninvoke c1 put x 1\nsettle");
+    let mut cluster = Harness::of(3, 1).after("elect n1\ninvoke c1 put x 1\nsettle");
     assert_eq!(cluster.value(2, "x"), None);
     cluster.run("fire n1 heartbeat\nsettle");
     assert_eq!(cluster.value(2, "x").as_deref(), Some("1"));
@@ -186,8 +178,7 @@ fn followers_find_out_what_is_committed() {
 /// indefinitely (even after it has responded to the client) until all followers eventually store all log entries."
 #[test]
 fn the_leader_retries_even_after_it_has_responded() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run("elect n1\ncrash n3\ninvoke c1 put x 1\nsettle");
+    let mut cluster = Harness::of(3, 1).after("elect n1\ncrash n3\ninvoke c1 put x 1\nsettle");
     assert_eq!(cluster.replies, ["ok"]);
     cluster.run("fire n1 heartbeat\nsettle\nfire n1 heartbeat\nsettle\nrestart n3\nfire n1 heartbeat\nsettle");
     assert_eq!(cluster.log(3), cluster.log(1));
@@ -197,8 +188,7 @@ fn the_leader_retries_even_after_it_has_responded() {
 #[test]
 fn a_follower_commits_only_up_to_the_last_new_entry() {
     // With one entry per message, n3 hears that four entries are committed but receives them one at a time.
-    let mut cluster = Harness::with("servers=3 clients=1 batch=1");
-    cluster.run("isolate n3\nelect n1");
+    let mut cluster = Harness::with("servers=3 clients=1 batch=1").after("isolate n3\nelect n1");
     for value in 1..=3 {
         cluster.run(&format!("invoke c1 put x {value}\nsettle"));
     }
@@ -240,8 +230,7 @@ fn a_follower_rejects_entries_if_the_previous_entry_does_not_match() {
 /// n1 led terms 2 and 3 without replicating any entries, and has now rejoined. n2 leads term 4, and its log is as long
 /// as n1's.
 fn cluster_with_divergent_logs() -> Harness {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run("elect n1\nsettle");
+    let mut cluster = Harness::of(3, 1).after("elect n1\nsettle");
     for _ in 0..2 {
         // Votes get through, entries do not.
         cluster.run("crash n1\nrestart n1\nfire n1 election\ndeliver n1>n2 RequestVote\ndeliver n2>n1 Vote\ndrop-all");
@@ -258,8 +247,7 @@ fn cluster_with_divergent_logs() -> Harness {
 /// that conflicting entries in follower logs will be overwritten with entries from the leader's log."
 #[test]
 fn the_leader_overwrites_a_followers_conflicting_entries() {
-    let mut cluster = cluster_with_divergent_logs();
-    cluster.run("fire n2 heartbeat\nsettle\nfire n2 heartbeat\nsettle");
+    let cluster = cluster_with_divergent_logs().after("fire n2 heartbeat\nsettle\nfire n2 heartbeat\nsettle");
     assert_eq!(cluster.log(1), cluster.log(2));
     assert_eq!(cluster.violated, None);
 }
@@ -268,8 +256,7 @@ fn the_leader_overwrites_a_followers_conflicting_entries() {
 /// term; one AppendEntries RPC will be required for each term with conflicting entries, rather than one RPC per entry."
 #[test]
 fn one_rpc_for_each_term_with_conflicting_entries() {
-    let mut cluster = cluster_with_divergent_logs();
-    cluster.run("fire n2 heartbeat");
+    let mut cluster = cluster_with_divergent_logs().after("fire n2 heartbeat");
     let mut rejections = 0;
     while cluster.terms(1) != cluster.terms(2) {
         cluster.run("deliver n2>n1 AppendEntries");
@@ -374,8 +361,7 @@ fn state_is_on_disk_before_a_server_responds() {
 /// information about the most recent leader it has heard from."
 #[test]
 fn a_client_is_redirected_to_the_leader() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run("elect n3\ninvoke c1 put x 1\nsettle");
+    let cluster = Harness::of(3, 1).after("elect n3\ninvoke c1 put x 1\nsettle");
     assert_eq!(cluster.replies, ["ok"]);
 }
 
@@ -393,8 +379,7 @@ fn a_client_tries_other_servers_when_the_leader_crashes() {
 /// re-executing the request."
 #[test]
 fn a_command_is_executed_once() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run("elect n1\ninvoke c1 append x a\ndeliver c1>n1 Request#1");
+    let mut cluster = Harness::of(3, 1).after("elect n1\ninvoke c1 append x a\ndeliver c1>n1 Request#1");
     cluster.run("deliver n1>n2 AppendEntries#2\ndeliver n2>n1 AppendResponse#2\ndrop n1>c1 Reply#1\nsettle");
     let length = cluster.log(1).last_index();
     cluster.run("fire c1 retry\nfire c1 retry\nfire c1 retry\nsettle");
@@ -406,8 +391,7 @@ fn a_command_is_executed_once() {
 /// §8: "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its term."
 #[test]
 fn a_leader_commits_a_no_op_at_the_start_of_its_term() {
-    let mut cluster = Harness::of(3, 0);
-    cluster.run("elect n2");
+    let cluster = Harness::of(3, 0).after("elect n2");
     assert!(cluster.log(2).get(1).is_some_and(|entry| entry.term == 1 && entry.call.is_none()));
     assert_eq!(cluster.server(2).commit_index, 1);
 }
@@ -415,8 +399,7 @@ fn a_leader_commits_a_no_op_at_the_start_of_its_term() {
 /// §8: reads must not return stale data. Ours go through the log, so a leader that was replaced cannot answer one.
 #[test]
 fn a_replaced_leader_does_not_answer_reads() {
-    let mut cluster = Harness::of(3, 2);
-    cluster.run("elect n1\ninvoke c1 put x 1\nsettle\ncut n1|n2\ncut n1|n3\nelect n2");
+    let mut cluster = Harness::of(3, 2).after("elect n1\ninvoke c1 put x 1\nsettle\ncut n1|n2\ncut n1|n3\nelect n2");
     cluster.run("invoke c2 put x 2\ndrop c2>n1 Request#1\nfire c2 retry\nsettle");
     cluster.run("invoke c1 get x\nsettle");
     assert_eq!(cluster.replies, ["ok", "ok"], "n1 thinks it's the leader, but no majority confirms the read");

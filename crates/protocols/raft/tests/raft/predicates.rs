@@ -66,8 +66,7 @@ fn each_predicate_becomes_true() {
 
 #[test]
 fn a_predicate_is_false_unless_every_field_matches() {
-    let mut cluster = Harness::of(3, 1);
-    cluster.run("elect n1\ninvoke c1 put x 1\nsettle\ncrash n2");
+    let mut cluster = Harness::of(3, 1).after("elect n1\ninvoke c1 put x 1\nsettle\ncrash n2");
     assert!(cluster.holds(r#"{"entry": {"node": "n2", "index": 2}}"#), "the log survives on disk");
     for json in [
         r#"{"entry": {"node": "n2", "index": 2, "term": 2}}"#,
@@ -87,8 +86,7 @@ fn a_predicate_is_false_unless_every_field_matches() {
 
 #[test]
 fn an_isolated_leader_becomes_stale_when_a_successor_is_elected() {
-    let mut cluster = Harness::of(5, 0);
-    cluster.run("elect n1\nisolate n1");
+    let mut cluster = Harness::of(5, 0).after("elect n1\nisolate n1");
     assert!(cluster.holds(r#"{"leader": {"node": "n1"}}"#), "there is no newer leader yet");
     assert!(!cluster.holds(r#"{"stale-leader": {}}"#));
     cluster.run("elect n2");
@@ -108,8 +106,7 @@ fn a_misspelled_predicate_is_rejected() {
 
 #[test]
 fn progress_counts_votes() {
-    let mut cluster = Harness::of(5, 0);
-    cluster.run("fire n3 election\ndeliver n3>n4 RequestVote#1\ndeliver n4>n3 Vote#1");
+    let cluster = Harness::of(5, 0).after("fire n3 election\ndeliver n3>n4 RequestVote#1\ndeliver n4>n3 Vote#1");
     let votes = Text::new("raft-votes-so-far").with("node", "n3").with("votes", 2_u32).with("needed", 3_u32);
     assert_eq!(cluster.progress(r#"{"leader": {}}"#), Some(votes.clone()));
     assert_eq!(cluster.progress(r#"{"all": [{"term-at-least": 1}, {"leader": {"term": 1}}]}"#), Some(votes));
@@ -120,8 +117,7 @@ fn progress_counts_votes() {
 
 #[test]
 fn progress_counts_followers_only_for_a_matching_leader() {
-    let mut cluster = Harness::of(5, 0);
-    cluster.run("isolate n4\nelect n2\nfire n2 heartbeat\nsettle");
+    let cluster = Harness::of(5, 0).after("isolate n4\nelect n2\nfire n2 heartbeat\nsettle");
     let followers = Text::new("raft-followers-so-far").with("leader", "n2").with("term", 1_u32);
     let followers = followers.with("followers", 3_u32).with("needed", 4_u32);
     assert_eq!(cluster.progress(r#"{"leader": {"followed-by": 4}}"#), Some(followers));
@@ -188,14 +184,12 @@ fn the_verdict_explains_why_there_is_no_leader() {
 fn a_leader_is_live_while_a_majority_can_follow_it() {
     let live = |cluster: &Harness| cluster.verdict("live-leader");
     let leads = Text::new("raft-leads").with("leader", "n1").with("term", 1_u32);
-    let mut cluster = Harness::of(5, 0);
-    cluster.run("elect n1\nsettle\nisolate n5\nfire n5 election\nfire n5 election");
+    let mut cluster = Harness::of(5, 0).after("elect n1\nsettle\nisolate n5\nfire n5 election\nfire n5 election");
     assert_eq!(live(&cluster), Verdict { holds: true, detail: leads });
     // Two more join n5's side: now a majority is in a newer term, and n1 is outdated.
     cluster.run("fire n4 election\nfire n3 election");
     assert!(!live(&cluster).holds);
-    let mut cluster = Harness::of(3, 0);
-    cluster.run("elect n1\nsettle\ncrash n2\ncrash n3");
+    let cluster = Harness::of(3, 0).after("elect n1\nsettle\ncrash n2\ncrash n3");
     let past = Text::new("raft-leader-without-majority").with("leader", "n1").with("term", 1_u32);
     let detail = Text::new("raft-no-live-leader").with("past", past).with("present", Text::new("raft-no-candidate"));
     assert_eq!(live(&cluster), Verdict { holds: false, detail });

@@ -25,8 +25,7 @@ const REPLACED_LEADER: &str = "cut n1|n2\ncut n1|n3\nelect n2
 
 #[test]
 fn any_server_can_give_a_stale_answer() {
-    let mut cluster = correct(Reads::AnyServer);
-    cluster.run("invoke c2 get x\ndrop-all\nfire c2 retry\nsettle");
+    let mut cluster = correct(Reads::AnyServer).after("invoke c2 get x\ndrop-all\nfire c2 retry\nsettle");
     assert!(cluster.holds(json!({"read": {"client": "c2", "value": null}})));
     assert!(cluster.run("check").contains("linearizable BROKEN"));
     assert_eq!(cluster.violated, None, "this setting doesn't guarantee linearizability");
@@ -35,8 +34,7 @@ fn any_server_can_give_a_stale_answer() {
 #[test]
 fn reads_add_nothing_to_the_log() {
     for reads in [Reads::AnyServer, Reads::ReadIndex, Reads::Lease] {
-        let mut cluster = correct(reads);
-        cluster.run("invoke c2 get x\nsettle");
+        let cluster = correct(reads).after("invoke c2 get x\nsettle");
         assert!(cluster.holds(json!({"read": {"client": "c2", "value": "1"}})), "{reads:?}");
         assert_eq!(cluster.log(1).last_index(), 2, "{reads:?}");
     }
@@ -54,14 +52,12 @@ fn a_single_server_is_its_own_majority() {
 /// §6.4, step 3.
 #[test]
 fn a_replaced_leader_only_answers_if_it_skips_the_round() {
-    let mut cluster = correct(Reads::ReadIndex);
-    cluster.run(REPLACED_LEADER);
+    let mut cluster = correct(Reads::ReadIndex).after(REPLACED_LEADER);
     assert_eq!(cluster.replies, ["ok"]);
     cluster.run("fire c2 retry\nsettle");
     assert_eq!((cluster.replies[1].as_str(), cluster.violated), ("2", None));
 
-    let mut cluster = with_leader("mutant=skips-confirmation");
-    cluster.run(REPLACED_LEADER);
+    let cluster = with_leader("mutant=skips-confirmation").after(REPLACED_LEADER);
     assert_eq!((cluster.replies[1].as_str(), cluster.violated), ("1", Some("linearizable")));
 }
 
@@ -71,12 +67,10 @@ fn a_new_leader_waits_for_its_no_op() {
     let script = "crash n1\nfire n2 election\ndeliver n2>n3 RequestVote#1\ndeliver n3>n2 Vote#1
         invoke c2 get x\nfire c2 retry\ndeliver c2>n2 Request#1
         deliver n2>n3 AppendEntries#2\ndeliver n3>n2 AppendResponse#1\nsettle";
-    let mut cluster = correct(Reads::ReadIndex);
-    cluster.run(script);
+    let cluster = correct(Reads::ReadIndex).after(script);
     assert_eq!((cluster.replies[0].as_str(), cluster.violated), ("1", None));
 
-    let mut cluster = with_leader("mutant=reads-before-commit");
-    cluster.run(script);
+    let cluster = with_leader("mutant=reads-before-commit").after(script);
     assert_eq!((cluster.replies[0].as_str(), cluster.violated), ("nothing", Some("linearizable")));
 }
 
@@ -105,8 +99,7 @@ fn an_answer_to_a_round_from_an_earlier_term_does_not_confirm_a_read() {
 /// §6.4.1.
 #[test]
 fn a_leader_answers_on_its_own_until_its_lease_expires() {
-    let mut cluster = correct(Reads::Lease);
-    cluster.run("cut n1|n2\ncut n1|n3\ninvoke c2 get x\nsettle");
+    let mut cluster = correct(Reads::Lease).after("cut n1|n2\ncut n1|n3\ninvoke c2 get x\nsettle");
     assert!(cluster.holds(json!({"lease": {"node": "n1"}})) && !cluster.holds(json!({"lease": {"node": "n2"}})));
     cluster.run("fire n1 lease\ninvoke c2 get x\nsettle");
     assert_eq!(cluster.replies, ["1"]);
@@ -115,8 +108,7 @@ fn a_leader_answers_on_its_own_until_its_lease_expires() {
 
 #[test]
 fn a_late_answer_does_not_start_a_lease() {
-    let mut cluster = correct(Reads::Lease);
-    cluster.run("fire n1 heartbeat\nfire n1 lease\nfire n1 renewal\nsettle");
+    let mut cluster = correct(Reads::Lease).after("fire n1 heartbeat\nfire n1 lease\nfire n1 renewal\nsettle");
     assert!(!cluster.server(1).has_lease());
     cluster.run("fire n1 heartbeat\nsettle");
     assert!(cluster.server(1).has_lease());
@@ -126,8 +118,7 @@ fn a_late_answer_does_not_start_a_lease() {
 #[test]
 fn a_follower_keeps_its_promise_even_after_a_restart() {
     for restart in ["", "crash n3\nrestart n3"] {
-        let mut cluster = correct(Reads::Lease);
-        cluster.run(restart);
+        let mut cluster = correct(Reads::Lease).after(restart);
         cluster.run("fire n1 lease\ncut n1|n2\nelect n2");
         assert_eq!((cluster.disk(3).term, cluster.is_leader(2)), (1, false));
         cluster.run("fire n3 promise\nelect n2");
@@ -138,8 +129,7 @@ fn a_follower_keeps_its_promise_even_after_a_restart() {
 /// n1's clock stops, so its lease never expires.
 #[test]
 fn a_lease_gives_stale_answers_if_a_clock_is_wrong() {
-    let mut cluster = correct(Reads::Lease);
-    cluster.run("fire n3 promise");
+    let mut cluster = correct(Reads::Lease).after("fire n3 promise");
     cluster.run(REPLACED_LEADER);
     let verdicts = cluster.run("check");
     assert!(verdicts.contains("exclusive-lease BROKEN") && verdicts.contains("linearizable BROKEN"), "{verdicts}");
@@ -156,8 +146,7 @@ fn a_lease_on_the_slowest_clock_expires_before_a_promise_on_the_fastest() {
 
 #[test]
 fn renaming_servers_renames_their_acknowledgements() {
-    let mut cluster = correct(Reads::Lease);
-    cluster.run("cut n1|n3\nfire n1 heartbeat\nsettle");
+    let cluster = correct(Reads::Lease).after("cut n1|n3\nfire n1 heartbeat\nsettle");
     let swap = &Renaming::all(&[vec![NodeId::server(2), NodeId::server(3)]])[1];
     let renamed =
         (Raft::symmetry().expect("Raft defines a symmetry").state)(&State::Server(cluster.server(1).clone()), swap);

@@ -33,8 +33,7 @@ fn without_the_no_op_an_old_entry_on_a_majority_waits_for_the_next_command() {
     let file = "raft-old-entry-waits.json";
     assert_eq!(Cluster::<Raft>::from_file(file).play("200").fact("n2", "value x"), ["1"]);
 
-    let mut cluster = changed(file, |scenario| scenario.options.extend([("no-op".to_owned(), 0)]));
-    cluster.play("3000");
+    let mut cluster = changed(file, |scenario| scenario.options.extend([("no-op".to_owned(), 0)])).after("3000");
     assert!(cluster.holds(r#"{"leader": {"node": "n2", "followed-by": 1}}"#));
     assert!(cluster.holds(r#"{"entry": {"node": "n3", "index": 1, "command": "put x 1"}}"#));
     assert!(!cluster.holds(r#"{"committed": {"index": 1}}"#));
@@ -46,8 +45,7 @@ fn without_the_no_op_an_old_entry_on_a_majority_waits_for_the_next_command() {
 #[test]
 fn the_longest_log_loses_to_a_later_last_term() {
     let file = "raft-longest-log.json";
-    let mut cluster = Cluster::<Raft>::from_file(file);
-    cluster.play("400");
+    let cluster = Cluster::<Raft>::from_file(file).after("400");
     assert_eq!(refusals(&cluster), [(NodeId::server(3), NodeId::server(1), Some(4))]);
     assert!(cluster.holds(r#"{"no-leader": {}}"#));
     assert_eq!(cluster.broken(), None);

@@ -8,8 +8,7 @@ use super::harness::{Harness, Queries};
 #[test]
 fn finds_the_highest_index_stored_on_a_majority() {
     let leader = |matches: &[Index]| {
-        let mut cluster = Harness::of(matches.len() as u8, 0);
-        cluster.run("elect n1");
+        let cluster = Harness::of(matches.len() as u8, 0).after("elect n1");
         let Role::Leader(mut leader) = cluster.server(1).role.clone() else { panic!("n1 isn't the leader") };
         for (number, index) in (1..).zip(matches) {
             leader.progress_of(NodeId::server(number)).match_index = *index;
