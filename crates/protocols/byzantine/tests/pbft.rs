@@ -81,11 +81,8 @@ fn sweeps_of_larger_clusters_only_find_the_small_quorums() {
     let finds = |servers, traitors: u32, mutant: Option<&str>| {
         let (options, mutant) = ([("traitors".to_owned(), traitors)].into(), mutant.map(str::to_owned));
         let job = SweepJob { seeds: 0..200, servers: Some(servers), options, mutant };
-        quorum_byzantine::Family::searcher()
-            .sweep("pbft", &job)
-            .expect("it's in the family")
-            .expect("a cluster")
-            .is_some()
+        let swept = quorum_byzantine::Family::searcher().sweep("pbft", &job).expect("it's in the family");
+        swept.expect("a cluster").is_some()
     };
     assert!(!finds(6, 1, None) && !finds(9, 2, None) && finds(6, 1, Some("quorum-2f-plus-1")));
 }

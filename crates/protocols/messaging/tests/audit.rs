@@ -36,8 +36,6 @@ fn it_notices_a_property_that_nothing_breaks() {
 #[test]
 #[should_panic(expected = "recovers survives")]
 fn it_notices_a_planted_fault_that_does_no_harm() {
-    check_properties(
-        &Family::searcher(),
-        &[Audit { planted: &[("recovers", Planted::Script("", "crash c1; 2000"))], ..kafka() }],
-    );
+    let audit = Audit { planted: &[("recovers", Planted::Script("", "crash c1; 2000"))], ..kafka() };
+    check_properties(&Family::searcher(), &[audit]);
 }

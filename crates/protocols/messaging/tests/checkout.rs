@@ -1,9 +1,8 @@
 //! The checkout's outboxes, inboxes and compensations, in runs with time.
 
-use quorum_checker::{Limits, Outcome};
 use quorum_kernel::{Budget, Fault, LabProtocol, SearchPlan};
 use quorum_messaging::checkout::Checkout;
-use quorum_testing::search::{search, space};
+use quorum_testing::search::{complete, space};
 
 type Cluster = quorum_testing::timed::Cluster<Checkout>;
 
@@ -64,6 +63,5 @@ fn no_order_of_events_sells_the_last_ticket_twice() {
         budget: Budget::NONE.with(Fault::Fire, 1),
         ..Checkout::SEARCH
     };
-    let (_, outcome) = search(space::<Checkout>(&plan, None), Limits::default(), 1);
-    assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+    complete(space::<Checkout>(&plan, None));
 }

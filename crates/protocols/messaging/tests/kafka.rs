@@ -25,12 +25,8 @@ fn the_variants_get_the_verdicts_of_the_specifications() {
         let fires = declared.budget.left(Fault::Fire).min(if id == "unfenced-fetches" { 0 } else { 2 });
         let plan =
             SearchPlan { property: Some("isr-complete"), budget: Budget::NONE.with(Fault::Fire, fires), ..declared };
-        let verdict = |plan, mutant| {
-            search(
-                &quorum_messaging::Family::searcher(),
-                &SearchJob::declared::<Kafka>(&plan, mutant, 1).expect("a valid plan"),
-            )
-        };
+        let job = |plan, mutant| SearchJob::declared::<Kafka>(&plan, mutant, 1).expect("a valid plan");
+        let verdict = |plan, mutant| search(&quorum_messaging::Family::searcher(), &job(plan, mutant));
         assert!(matches!(verdict(plan, Some(id)), SearchResult::Found(_)), "{id}");
         // Today's leader doesn't answer the old fetch, so that run ends earlier.
         let start = plan.start.split("; deliver n2>n4 Records").next().unwrap_or_default();
@@ -42,13 +38,8 @@ fn the_variants_get_the_verdicts_of_the_specifications() {
 #[test]
 fn a_follower_keeps_only_what_the_leader_has() {
     let log = |epochs: &str| {
-        let record = |epoch: u8| Record {
-            epoch: (epoch - b'0').into(),
-            producer: NodeId::client(1),
-            sequence: 0,
-            value: "".into(),
-        };
-        epochs.bytes().map(record).collect::<Vec<_>>()
+        let record = |epoch| Record { epoch, producer: NodeId::client(1), sequence: 0, value: "".into() };
+        epochs.chars().filter_map(|digit| digit.to_digit(10)).map(record).collect::<Vec<_>>()
     };
     let cases =
         [("1111", "11"), ("1122", "112"), ("11", "1111"), ("22", "11"), ("113", "1122"), ("113", "122"), ("113", "22")];

@@ -65,10 +65,8 @@ fn a_move_to_a_server_without_a_shard_changes_nothing() {
 fn sweeps_with_three_shards_and_a_replicated_directory_are_clean() {
     for servers in [4, 10] {
         let job = SweepJob { seeds: 0..200, servers: Some(servers), ..SweepJob::default() };
-        assert!(
-            matches!(quorum_sharded::Family::searcher().sweep("sharding", &job), Some(Ok(None))),
-            "{servers} servers"
-        );
+        let swept = quorum_sharded::Family::searcher().sweep("sharding", &job);
+        assert!(matches!(swept, Some(Ok(None))), "{servers} servers");
     }
 }
 

@@ -1,24 +1,13 @@
 //! Tests of clock synchronization. Their judges are RFC 5905's formulas, and delays that the tests choose themselves.
 
-use quorum_classics::clock_sync::{ClockSync, Sync};
+use quorum_classics::clock_sync::ClockSync;
 use quorum_sim::Link;
 use quorum_testing::{
-    audit::{Audit, verbs},
     random::Random,
-    scripted::golden,
     timed::{self, scenario},
 };
 
 type Cluster = timed::Cluster<ClockSync>;
-
-pub fn audit() -> Audit {
-    Audit { protocol: "clock-sync", requests: verbs::<Sync>(), states: 8_145, ..Audit::default() }
-}
-
-#[test]
-fn scripts() {
-    golden::check_standard::<ClockSync>("clock_sync", 2, "");
-}
 
 /// A cluster in which requests and replies take this many milliseconds.
 fn network(args: &str, there: usize, back: usize) -> Cluster {

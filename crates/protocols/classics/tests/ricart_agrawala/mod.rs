@@ -1,25 +1,15 @@
 //! Tests of Ricart and Agrawala's lock: its published costs, the order of entries, and what crashes do.
 
-use quorum_classics::ricart_agrawala::{Lock, Message, RicartAgrawala};
+use quorum_classics::ricart_agrawala::{Message, RicartAgrawala};
 use quorum_kernel::{NodeId, TraceEvent};
 use quorum_testing::{
-    audit::{Audit, verbs},
     random::Random,
-    scripted::{self, StandardFormat, golden},
+    scripted::{self, StandardFormat},
     timed::{self, scenario},
 };
 
 type Cluster = timed::Cluster<RicartAgrawala>;
 type Harness = scripted::Harness<StandardFormat<RicartAgrawala>>;
-
-pub fn audit() -> Audit {
-    Audit { protocol: "ricart-agrawala", requests: verbs::<Lock>(), states: 80_758, ..Audit::default() }
-}
-
-#[test]
-fn scripts() {
-    golden::check_standard::<RicartAgrawala>("ricart_agrawala", 3, "");
-}
 
 /// Random nodes want the lock this often, at random times. Messages arrive out of order, but none is lost.
 fn busy_run(nodes: usize, entries: usize, seed: u64) -> Cluster {

@@ -1,7 +1,7 @@
 //! Clusters for the tests, how transcripts show them, and helpers for assertions.
 
 use quorum_groups::causal_broadcast::{CausalBroadcast, Note, Write};
-use quorum_kernel::{Choice, Inspect, LabProtocol, NodeId, Options, World};
+use quorum_kernel::{Inspect, NodeId, World};
 use quorum_testing::scripted::{self, Format, transcript::plain};
 use serde_json::json;
 
@@ -40,11 +40,8 @@ impl Format for CausalBroadcastFormat {
 
 /// Three nodes with an order (`fifo`, `causal` or `total`), or with a buggy variant.
 pub fn new_cluster(name: &str) -> Harness {
-    let choice = CausalBroadcast::default_choice();
-    Harness::chosen(&match (0..).zip(["fifo", "causal", "total"]).find(|(_, order)| *order == name) {
-        Some((order, _)) => Choice { options: Options::from([("order".to_owned(), order)]), ..choice },
-        None => Choice { mutant: Some(name.to_owned()), ..choice },
-    })
+    let order = ["fifo", "causal", "total"].iter().position(|order| *order == name);
+    Harness::with(&order.map_or(name.to_owned(), |order| format!("order={order}")))
 }
 
 /// Runs a script in a new cluster.

@@ -9,6 +9,12 @@ use crate::raft::harness::{Harness, Queries};
 const N1: NodeId = NodeId::server(1);
 const N2: NodeId = NodeId::server(2);
 
+/// What the newest AppendResponse on a link says.
+fn last_outcome(cluster: &Harness, link: &str) -> Option<Appended> {
+    let Message::AppendResponse(response) = cluster.in_flight(link, "AppendResponse").pop()? else { return None };
+    Some(response.outcome)
+}
+
 // §5.1 Raft basics.
 
 /// §5.1: "If one server's current term is smaller than the other's, then it updates its current term to the larger
@@ -34,10 +40,7 @@ fn a_request_with_a_stale_term_is_rejected() {
     cluster.run("elect n1\nfire n1 heartbeat\nfire n3 election\ndeliver n3>n2 RequestVote#1");
     let before = cluster.log(2).clone();
     cluster.run("deliver n1>n2 AppendEntries#2");
-    let Some(Message::AppendResponse(response)) = cluster.in_flight("n2>n1", "AppendResponse").pop() else {
-        panic!("n2 should have responded")
-    };
-    assert_eq!(response.outcome, Appended::OldTerm);
+    assert_eq!(last_outcome(&cluster, "n2>n1"), Some(Appended::OldTerm));
     assert_eq!(*cluster.log(2), before);
 }
 
@@ -220,10 +223,10 @@ fn a_follower_rejects_entries_if_the_previous_entry_does_not_match() {
     let mut cluster = Harness::of(3, 1);
     cluster.run("elect n1\ninvoke c1 put x 1\ndeliver c1>n1 Request#1\ndrop n1>n2 AppendEntries#2\nfire n1 heartbeat");
     cluster.run("deliver n1>n2 AppendEntries#3");
-    let Some(Message::AppendResponse(response)) = cluster.in_flight("n2>n1", "AppendResponse").pop() else {
-        panic!("n2 should have responded")
-    };
-    assert_eq!(response.outcome, Appended::Conflict { prev_log_index: 2, conflict_term: None, conflict_index: 2 });
+    assert_eq!(
+        last_outcome(&cluster, "n2>n1"),
+        Some(Appended::Conflict { prev_log_index: 2, conflict_term: None, conflict_index: 2 })
+    );
     assert_eq!(cluster.terms(2), [1]);
 }
 
@@ -260,9 +263,7 @@ fn one_rpc_for_each_term_with_conflicting_entries() {
     let mut rejections = 0;
     while cluster.terms(1) != cluster.terms(2) {
         cluster.run("deliver n2>n1 AppendEntries");
-        if let Some(Message::AppendResponse(response)) = cluster.in_flight("n1>n2", "AppendResponse").pop()
-            && matches!(response.outcome, Appended::Conflict { .. })
-        {
+        if let Some(Appended::Conflict { .. }) = last_outcome(&cluster, "n1>n2") {
             rejections += 1;
             cluster.run("deliver n1>n2 AppendResponse");
         }

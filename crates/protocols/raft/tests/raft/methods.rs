@@ -2,13 +2,12 @@
 //! find.
 
 use quorum_checker::{Limit, Limits, Outcome, Space, StateSearch, Violation};
-use quorum_kernel::{Action, Budget, Fault, Method, Mode, Spec, Trace};
+use quorum_kernel::{Action, Budget, Fault, Method, Trace};
 
-use super::searches::space;
+use super::searches::{FIRES_AND_CRASH, space};
 use quorum_raft::raft::Raft;
-use quorum_testing::search::search;
+use quorum_testing::search::{property, search};
 
-const FIRES_AND_CRASH: Budget = Budget::NONE.with(Fault::Fire, 2).with(Fault::Crash, 1);
 const DEPTH_FIRST: Method = Method::DepthFirst { depth: 1_000 };
 const WALKS: Method = Method::Walk { walks: 5_000, steps: 60 };
 
@@ -119,7 +118,7 @@ fn a_different_seed_gives_different_walks() {
 
 #[test]
 fn every_method_finds_a_violation_at_the_start() {
-    let live = Raft::properties().iter().find(|property| property.mode == Mode::Eventually).expect("Raft has one");
+    let live = property("live-leader");
     for method in [Method::BreadthFirst, DEPTH_FIRST, WALKS] {
         // There's no leader at the start, and three actions aren't enough to elect one.
         let (_, outcome) = run_search(method, space(3, None, FIRES_AND_CRASH, &[]).checking(live).within(3), 100, 1);

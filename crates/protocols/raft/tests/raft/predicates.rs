@@ -5,63 +5,54 @@ use quorum_raft::raft::Raft;
 
 use crate::raft::harness::Harness;
 
-fn becomes_true(servers: u8, before: &str, json: &str, run: &str) {
-    Harness::of(servers, 1).becomes_true(before, json, run);
-}
-
 #[test]
 fn each_predicate_becomes_true() {
-    becomes_true(3, "", r#"{"leader": {}}"#, "elect n1");
-    becomes_true(3, "elect n1", r#"{"leader": {"node": "n2", "term": 2}}"#, "elect n2\nsettle");
-    becomes_true(3, "elect n1", r#"{"leader": {"term-at-least": 2}}"#, "elect n2");
-    becomes_true(
-        3,
-        "crash n2\ncrash n3\nrestart n2\nelect n1",
-        r#"{"leader": {"followed-by": 2}}"#,
-        "restart n3\nfire n1 heartbeat\nsettle",
-    );
-    becomes_true(3, "elect n1", r#"{"no-leader": {}}"#, "crash n1");
-    becomes_true(3, "elect n1", r#"{"no-leader": {"among": ["n1", "n2"]}}"#, "crash n1\nelect n3");
-    becomes_true(3, "", r#"{"candidate": {"node": "n2"}}"#, "fire n2 election");
-    becomes_true(3, "", r#"{"split-vote": {}}"#, "fire n1 election\nfire n2 election");
-    becomes_true(
-        3,
-        "fire n1 election\nfire n2 election",
-        r#"{"split-vote": {"term": 2}}"#,
-        "fire n1 election\nfire n2 election",
-    );
-    becomes_true(3, "elect n1", r#"{"term-at-least": 2}"#, "fire n2 election");
-    becomes_true(3, "", r#"{"role": {"node": "n1", "role": "candidate"}}"#, "fire n1 election");
-    becomes_true(3, "", r#"{"down": {"node": "n1"}}"#, "crash n1");
-    becomes_true(3, "crash n1\ncrash c1", r#"{"down-at-least": 2}"#, "crash n3");
-    becomes_true(3, "cut n1|n2", r#"{"isolated": {"node": "n1"}}"#, "cut n1|n3");
-    becomes_true(3, "", r#"{"committed": {"index": 1}}"#, "elect n1");
-    becomes_true(3, "elect n1", r#"{"committed": {"index": 1, "node": "n3"}}"#, "fire n1 heartbeat\nsettle");
-    becomes_true(3, "elect n1", r#"{"value": {"node": "n1", "key": "x", "value": "1"}}"#, "invoke c1 put x 1\nsettle");
-    becomes_true(
-        3,
-        "elect n1\ninvoke c1 put x 1\nsettle",
-        r#"{"value": {"node": "n1", "key": "x", "value": null}}"#,
-        "invoke c1 delete x\nsettle",
-    );
-    becomes_true(3, "elect n1", r#"{"log-length": {"node": "n2", "at-least": 2}}"#, "invoke c1 put x 1\nsettle");
-    becomes_true(
-        3,
-        "elect n1",
-        r#"{"entry": {"node": "n2", "index": 2, "term": 1, "command": "put x 1"}}"#,
-        "invoke c1 put x 1\nsettle",
-    );
-    becomes_true(3, "elect n1", r#"{"entry": {"node": "n1", "index": 2, "term": 2}}"#, "elect n2\nsettle");
-    becomes_true(3, "elect n1\ninvoke c1 put x 1", r#"{"answered": {"client": "c1"}}"#, "settle");
-    becomes_true(
-        3,
-        "elect n1\ninvoke c1 put x 1\nsettle\ninvoke c1 put x 2",
-        r#"{"answered": {"client": "c1", "times": 2}}"#,
-        "settle",
-    );
-    becomes_true(3, "elect n1", r#"{"all": [{"leader": {}}, {"down": {"node": "n3"}}]}"#, "crash n3");
-    becomes_true(3, "", r#"{"any": [{"leader": {}}, {"down": {"node": "n3"}}]}"#, "crash n3");
-    becomes_true(3, "elect n1", r#"{"not": {"leader": {}}}"#, "crash n1");
+    for (before, json, run) in [
+        ("", r#"{"leader": {}}"#, "elect n1"),
+        ("elect n1", r#"{"leader": {"node": "n2", "term": 2}}"#, "elect n2\nsettle"),
+        ("elect n1", r#"{"leader": {"term-at-least": 2}}"#, "elect n2"),
+        (
+            "crash n2\ncrash n3\nrestart n2\nelect n1",
+            r#"{"leader": {"followed-by": 2}}"#,
+            "restart n3\nfire n1 heartbeat\nsettle",
+        ),
+        ("elect n1", r#"{"no-leader": {}}"#, "crash n1"),
+        ("elect n1", r#"{"no-leader": {"among": ["n1", "n2"]}}"#, "crash n1\nelect n3"),
+        ("", r#"{"candidate": {"node": "n2"}}"#, "fire n2 election"),
+        ("", r#"{"split-vote": {}}"#, "fire n1 election\nfire n2 election"),
+        ("fire n1 election\nfire n2 election", r#"{"split-vote": {"term": 2}}"#, "fire n1 election\nfire n2 election"),
+        ("elect n1", r#"{"term-at-least": 2}"#, "fire n2 election"),
+        ("", r#"{"role": {"node": "n1", "role": "candidate"}}"#, "fire n1 election"),
+        ("", r#"{"down": {"node": "n1"}}"#, "crash n1"),
+        ("crash n1\ncrash c1", r#"{"down-at-least": 2}"#, "crash n3"),
+        ("cut n1|n2", r#"{"isolated": {"node": "n1"}}"#, "cut n1|n3"),
+        ("", r#"{"committed": {"index": 1}}"#, "elect n1"),
+        ("elect n1", r#"{"committed": {"index": 1, "node": "n3"}}"#, "fire n1 heartbeat\nsettle"),
+        ("elect n1", r#"{"value": {"node": "n1", "key": "x", "value": "1"}}"#, "invoke c1 put x 1\nsettle"),
+        (
+            "elect n1\ninvoke c1 put x 1\nsettle",
+            r#"{"value": {"node": "n1", "key": "x", "value": null}}"#,
+            "invoke c1 delete x\nsettle",
+        ),
+        ("elect n1", r#"{"log-length": {"node": "n2", "at-least": 2}}"#, "invoke c1 put x 1\nsettle"),
+        (
+            "elect n1",
+            r#"{"entry": {"node": "n2", "index": 2, "term": 1, "command": "put x 1"}}"#,
+            "invoke c1 put x 1\nsettle",
+        ),
+        ("elect n1", r#"{"entry": {"node": "n1", "index": 2, "term": 2}}"#, "elect n2\nsettle"),
+        ("elect n1\ninvoke c1 put x 1", r#"{"answered": {"client": "c1"}}"#, "settle"),
+        (
+            "elect n1\ninvoke c1 put x 1\nsettle\ninvoke c1 put x 2",
+            r#"{"answered": {"client": "c1", "times": 2}}"#,
+            "settle",
+        ),
+        ("elect n1", r#"{"all": [{"leader": {}}, {"down": {"node": "n3"}}]}"#, "crash n3"),
+        ("", r#"{"any": [{"leader": {}}, {"down": {"node": "n3"}}]}"#, "crash n3"),
+        ("elect n1", r#"{"not": {"leader": {}}}"#, "crash n1"),
+    ] {
+        Harness::of(3, 1).becomes_true(before, json, run);
+    }
 }
 
 #[test]

@@ -15,9 +15,9 @@ pub fn space(servers: u8, mutant: Option<&str>, budget: Budget, requests: &[&str
     asking(started(&choice, Timing::Asynchronous), budget, requests.iter().map(|request| format!("c1 {request}")))
 }
 
-const FIRES_2: Budget = Budget::NONE.with(Fault::Fire, 2);
-const FIRE_AND_CRASH: Budget = Budget::NONE.with(Fault::Fire, 1).with(Fault::Crash, 1);
-const FIRES_AND_CRASH: Budget = FIRES_2.with(Fault::Crash, 1);
+pub const FIRES_2: Budget = Budget::NONE.with(Fault::Fire, 2);
+pub const FIRE_AND_CRASH: Budget = Budget::NONE.with(Fault::Fire, 1).with(Fault::Crash, 1);
+pub const FIRES_AND_CRASH: Budget = FIRES_2.with(Fault::Crash, 1);
 
 #[test]
 fn correct_raft_has_no_violation_and_a_known_number_of_states() {

@@ -8,13 +8,9 @@ use quorum_kernel::{
     Spec, Symmetry, Text, Timing, Trace, TraceEvent, World, digest,
 };
 
-use super::searches::space;
+use super::searches::{FIRE_AND_CRASH, FIRES_2, FIRES_AND_CRASH, space};
 use quorum_raft::raft::Raft;
-use quorum_testing::search::{complete, search};
-
-const FIRES_2: Budget = Budget::NONE.with(Fault::Fire, 2);
-const FIRE_AND_CRASH: Budget = Budget::NONE.with(Fault::Fire, 1).with(Fault::Crash, 1);
-const FIRES_AND_CRASH: Budget = FIRES_2.with(Fault::Crash, 1);
+use quorum_testing::search::{complete, property, search};
 
 /// Every state of a space, found without the checker's search.
 fn all_states<P: Spec>(space: &Space<P>) -> Vec<State<P>> {
@@ -61,14 +57,8 @@ fn a_search_up_to_names_finds_one_state_of_each_orbit() {
         let space = || space(servers, None, budget, &[]).crashing_between_steps().checking_all();
         let all = all_states(&space());
         let renamings = Renaming::all(&(symmetry.sets)(space().start().world.config()));
-        let least = |state: &State<Raft>| {
-            renamings
-                .iter()
-                .map(|renaming| digest(&renamed(state, &symmetry, renaming)))
-                .min()
-                .expect("there is at least one renaming")
-        };
-        let least: BTreeSet<u64> = all.iter().map(least).collect();
+        let least = |state| renamings.iter().map(|renaming| digest(&renamed(state, &symmetry, renaming))).min();
+        let least: BTreeSet<u64> = all.iter().filter_map(least).collect();
         assert_eq!((all.len(), least.len()), (states, orbits), "{servers} servers");
         for threads in [1, 3] {
             let (search, outcome) = search(space().up_to_names(), Limits::default(), threads);
@@ -94,11 +84,8 @@ fn buggy_variants_violate_the_same_property_in_as_few_actions() {
         let outcomes = [space(), space().up_to_names()].map(|space| search(space, limits, 2).1);
         match outcomes {
             [Outcome::Broken(all), Outcome::Broken(up_to_names)] => {
-                assert_eq!(
-                    (up_to_names.property.id, up_to_names.run.len()),
-                    (all.property.id, all.run.len()),
-                    "{mutant}"
-                );
+                assert_eq!(up_to_names.property.id, all.property.id, "{mutant}");
+                assert_eq!(up_to_names.run.len(), all.run.len(), "{mutant}");
                 let (space, mut state) = (space(), space().start().clone());
                 let take = |action| space.take(&mut state, action, &mut Trace::default()).map(|broken| broken.id);
                 let last = up_to_names.run.iter().map(take).last().expect("a run has actions");
@@ -118,10 +105,7 @@ fn symmetry_is_ignored_where_it_could_hide_a_violation() {
     for space in [
         || space(2, None, FIRE_AND_CRASH, &[]).checking_all(),
         || space(2, None, FIRE_AND_CRASH, &["get x"]).crashing_between_steps().checking_all(),
-        || {
-            let live = Raft::properties().iter().find(|property| property.mode == Mode::Eventually);
-            space(2, None, FIRES_2, &[]).checking(live.expect("Raft has one"))
-        },
+        || space(2, None, FIRES_2, &[]).checking(property("live-leader")),
     ] {
         assert_eq!(count(space()), count(space().up_to_names()));
     }

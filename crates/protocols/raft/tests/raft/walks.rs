@@ -1,7 +1,7 @@
 //! Random walks, and then progress once all faults are healed.
 
 use quorum_kernel::{Action, NodeId, Step};
-use quorum_raft::raft::{Raft, Reads, Role, State, Timer};
+use quorum_raft::raft::{Raft, Reads, State, Timer};
 use quorum_testing::{
     random::Random,
     walks::{Walks, weight},
@@ -73,11 +73,8 @@ fn heal_and_assert_progress(cluster: &mut Harness, seed: u64) {
     let logs_match = |cluster: &Harness| (2..=servers).all(|number| cluster.log(number) == cluster.log(1));
     for _ in 0..200 {
         // A leader's heartbeats prevent elections. Without a leader, a random server's election timer expires.
-        let leader = cluster
-            .world()
-            .nodes()
-            .find(|node| matches!(node.state, Some(State::Server(server)) if matches!(server.role, Role::Leader(_))));
-        match leader.map(|leader| leader.id) {
+        let leader = (1..=servers).find(|number| cluster.is_leader(*number));
+        match leader.map(NodeId::server) {
             Some(leader) => cluster.run(&format!("fire {leader} heartbeat\nsettle")),
             None => cluster.run(&format!("elect n{}", 1 + random.below(usize::from(servers)))),
         };
