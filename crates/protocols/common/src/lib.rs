@@ -6,6 +6,7 @@ pub mod condition;
 pub mod coordination;
 pub mod dice;
 mod family;
+pub mod faults;
 mod handler;
 pub mod linearizable;
 pub mod log;

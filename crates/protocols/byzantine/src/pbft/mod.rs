@@ -30,7 +30,6 @@
 
 mod client;
 mod config;
-mod endurance;
 mod message;
 mod picture;
 mod play;

@@ -1,4 +1,4 @@
-//! What PBFT guarantees, its buggy variants, and the searches for them.
+//! What PBFT guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,9 @@ use quorum_common::{
     machine::Command,
     property::{self, always},
 };
-use quorum_kernel::{FaultModel, Method, Mutant, Property, SearchPlan, Shared, Spec, TraceEvent, World, text};
+use quorum_kernel::{
+    Endurance, FaultModel, Method, Mutant, Property, SearchPlan, Shared, Spec, TraceEvent, World, text,
+};
 use serde::Serialize;
 
 use super::{Config, Operation, Pbft, Write};
@@ -101,3 +103,6 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         (config.lies, config.bugs.believes_one_reply) = (true, true);
     }),
 ];
+
+/// A replica that's dead, cut off or has lost its disk is just one of the f faulty ones.
+pub const ENDURANCE: Endurance<Pbft> = Endurance { requests: &["append x 1"], ..Endurance::NEW };

@@ -64,7 +64,7 @@ impl LabProtocol for Pbft {
     const SETTINGS: &'static [Setting] = &[TRAITORS, LIES];
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("traitors", 0)], &[("lies", 1)]];
     const SWEPT_REQUESTS: &'static [&'static str] = &["append x 3", "cas x 1 4", "delete x"];
-    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
+    const ENDURANCE: Option<Endurance<Self>> = Some(spec::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::TOO_MANY_TRAITORS);
 

@@ -10,7 +10,7 @@ use quorum_kernel::{
 use serde::Serialize;
 
 use super::{Disk, Write};
-use crate::property::of_state;
+use crate::{faults::takes_out, property::of_state};
 
 /// Whether the last server is the counter. Without it, `increment` is refused.
 pub const PRESENT: Setting = Setting::switch("counter", true);
@@ -41,9 +41,7 @@ pub struct Config {
 impl Config {
     /// Whether a lasting fault keeps a client from the counter, or loses its value.
     pub fn is_stopped_by(&self, fault: LastingFault) -> bool {
-        fault.unreachable() == Some(self.server)
-            || fault == LastingFault::NewDisk(self.server)
-            || fault.cuts(NodeId::is_client, |id| id == self.server)
+        takes_out(self.server, fault)
     }
 
     /// Reads [`PRESENT`], [`FENCING`] and [`WORK`].

@@ -35,7 +35,6 @@
 
 mod chunkserver;
 mod client;
-mod endurance;
 mod master;
 mod picture;
 mod spec;

@@ -1,11 +1,14 @@
-//! What the file system guarantees, its buggy variants, and the searches for them.
+//! What the file system guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::collections::BTreeMap;
 
-use quorum_common::property::{self, always, of_state};
+use quorum_common::{
+    faults::takes_out,
+    property::{self, always, of_state},
+};
 use quorum_kernel::{
-    Budget, Fault, FaultModel, Method, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec, TraceEvent, World,
-    text,
+    Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Method, Mode, Mutant, NodeId, Property, SearchPlan,
+    Shared, Spec, TraceEvent, World, text,
 };
 use serde::Serialize;
 
@@ -273,3 +276,23 @@ const MISSED_APPEND: &str =
 
 /// The first lease has ended, and a heartbeat with its version is on its way.
 const OLD_HEARTBEAT: &str = "invoke c1 append a; settle; fire n1 lease 1; fire n2 lease 1; fire n2 heartbeat";
+
+pub const ENDURANCE: Endurance<FileSystem> = Endurance {
+    requests: &["append a", "read 1"],
+    limits: &[
+        Limit { id: "file-system-limit-master", covers: |_, fault| takes_out(MASTER, fault) },
+        Limit { id: "file-system-limit-spare", covers: needs_missing_spare },
+        Limit { id: "file-system-limit-two-copies", covers: breaks_only_chain },
+    ],
+    latency_ms: Some(25),
+    ..Endurance::NEW
+};
+
+fn needs_missing_spare(config: &Config, fault: LastingFault) -> bool {
+    let loses_server = fault.unreachable().is_some() || matches!(fault, LastingFault::Cut { .. });
+    loses_server && config.chunkservers().count() == config.copies
+}
+
+fn breaks_only_chain(config: &Config, fault: LastingFault) -> bool {
+    config.copies == 2 && matches!(fault, LastingFault::Cut { .. })
+}

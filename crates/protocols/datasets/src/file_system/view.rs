@@ -82,7 +82,7 @@ impl LabProtocol for FileSystem {
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
     const SETTINGS: &'static [Setting] = &[COPIES, CHUNK_SIZE, CAPACITY];
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("copies", 2), ("chunk-size", 16)]];
-    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
+    const ENDURANCE: Option<Endurance<Self>> = Some(spec::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::FAST_CLOCK);
 

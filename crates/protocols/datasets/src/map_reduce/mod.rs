@@ -21,7 +21,6 @@
 //! A worker's map output doesn't survive its crash.
 
 mod client;
-mod endurance;
 mod master;
 mod picture;
 mod spec;

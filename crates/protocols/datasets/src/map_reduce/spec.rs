@@ -1,11 +1,14 @@
-//! What MapReduce guarantees, its buggy variants, and the searches for them.
+//! What MapReduce guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::collections::BTreeSet;
 
 use quorum_common::property::{self, always, of_state};
-use quorum_kernel::{Budget, Fault, Method, Mode, Mutant, Property, SearchPlan, Shared, Spec, TraceEvent, World, text};
+use quorum_kernel::{
+    Budget, Endurance, Fault, LastingFault, Limit, Method, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec,
+    TraceEvent, World, text,
+};
 
-use super::{Config, File, MapReduce, Message, STORE, State, Write};
+use super::{Config, File, MASTER, MapReduce, Message, STORE, State, Write};
 
 /// The files that have been published.
 type Ghost = property::Ghost<BTreeSet<File>>;
@@ -155,3 +158,24 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         (config.bugs.order_dependent_split, config.bugs.deals_new_words) = (true, true);
     }),
 ];
+
+pub const ENDURANCE: Endurance<MapReduce> = Endurance {
+    requests: &["count to be or not to be"],
+    limits: &[
+        Limit { id: "map-reduce-limit-single-nodes", covers: affects_single_node },
+        Limit { id: "map-reduce-limit-last-worker", covers: stops_last_worker },
+    ],
+    latency_ms: Some(100),
+    ..Endurance::NEW
+};
+
+fn affects_single_node(config: &Config, fault: LastingFault) -> bool {
+    matches!(fault.unreachable(), Some(MASTER | STORE))
+        || matches!(fault, LastingFault::NewDisk(MASTER | STORE))
+        || fault.cuts(NodeId::is_client, |id| id == MASTER || id == STORE)
+        || config.has_pieces && fault.cuts(|id| id == MASTER, |id| id == STORE)
+}
+
+fn stops_last_worker(config: &Config, fault: LastingFault) -> bool {
+    config.workers().count() == 1 && (fault.unreachable().is_some() || matches!(fault, LastingFault::Cut { .. }))
+}

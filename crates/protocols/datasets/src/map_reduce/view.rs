@@ -78,7 +78,7 @@ impl LabProtocol for MapReduce {
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
         &[&[("maps", 2), ("backups", 0)], &[("pieces", 1), ("random-lengths", 1)]];
     const SWEPT_REQUESTS: &'static [&'static str] = &["slow n5"];
-    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
+    const ENDURANCE: Option<Endurance<Self>> = Some(spec::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WIPE);
 

@@ -17,7 +17,6 @@
 
 mod broker;
 mod consumer;
-mod endurance;
 mod picture;
 mod producer;
 mod spec;

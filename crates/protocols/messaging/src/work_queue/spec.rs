@@ -1,9 +1,12 @@
-//! What the queue guarantees, its buggy variants, and the searches for them.
+//! What the queue guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_common::property::{self, always, of_state};
-use quorum_kernel::{Budget, Fault, Mode, Mutant, Property, SearchPlan, Shared, Spec, Text, TraceEvent, World, text};
+use quorum_kernel::{
+    Budget, Endurance, Fault, LastingFault, Limit, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec, Text,
+    TraceEvent, World, text,
+};
 use serde::Serialize;
 
 use super::{BROKER, Config, Job, LEDGER, Message, State, WorkQueue, Write};
@@ -175,3 +178,29 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         config.bugs.remembers_last_id = true;
     }),
 ];
+
+pub const ENDURANCE: Endurance<WorkQueue> = Endurance {
+    requests: &["publish a", "publish b"],
+    limits: &[
+        Limit { id: "work-queue-limit-single-nodes", covers: affects_single_node },
+        Limit { id: "work-queue-limit-last-consumer", covers: stops_last_consumer },
+        Limit { id: "work-queue-limit-rebalances", covers: keeps_rebalancing },
+    ],
+    latency_ms: Some(25),
+    ..Endurance::NEW
+};
+
+fn affects_single_node(_: &Config, fault: LastingFault) -> bool {
+    matches!(fault.unreachable(), Some(BROKER | LEDGER))
+        || matches!(fault, LastingFault::NewDisk(BROKER | LEDGER))
+        || fault.cuts(NodeId::is_client, |_| true)
+}
+
+fn stops_last_consumer(config: &Config, fault: LastingFault) -> bool {
+    config.members.servers == 3 && (fault.unreachable().is_some() || matches!(fault, LastingFault::Cut { .. }))
+}
+
+/// The consumer can still subscribe, and each answer closes its connection.
+fn keeps_rebalancing(config: &Config, fault: LastingFault) -> bool {
+    config.is_group && matches!(fault, LastingFault::Deaf(_) | LastingFault::Cut { from: BROKER, both: false, .. })
+}

@@ -11,7 +11,7 @@ use quorum_kernel::{
 };
 use serde::Deserialize;
 
-use super::{BROKER, Bugs, Config, Consumer, Delivery, Disk, Job, LEDGER, Message, State, WorkQueue, endurance, spec};
+use super::{BROKER, Bugs, Config, Consumer, Delivery, Disk, Job, LEDGER, Message, State, WorkQueue, spec};
 
 const GROUP: Setting = Setting { id: "group", min: 0, max: 1, default: 0 };
 const PREFETCH: Setting = Setting { id: "prefetch", min: 1, max: 10, default: 1 };
@@ -64,7 +64,7 @@ impl LabProtocol for WorkQueue {
     const SETTINGS: &'static [Setting] = &[GROUP, PREFETCH, LIMIT, TIMEOUT];
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
         &[&[("group", 1)], &[("group", 1), ("prefetch", 3)], &[("prefetch", 3), ("timeout", 150)]];
-    const ENDURANCE: Option<Endurance<Self>> = Some(endurance::ENDURANCE);
+    const ENDURANCE: Option<Endurance<Self>> = Some(spec::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WIPE);
 

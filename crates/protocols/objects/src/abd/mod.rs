@@ -8,7 +8,6 @@
 //! Changes of members, and skipping a read's second phase when a majority already has the version.
 
 mod client;
-mod endurance;
 mod picture;
 mod spec;
 mod view;

@@ -1,10 +1,10 @@
-//! What the register guarantees, its buggy variants, and the searches for them.
+//! What the register guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use quorum_common::{
     linearizable::{self, SingleCopy},
     property::{self, always},
 };
-use quorum_kernel::{Budget, Fault, Method, Mutant, Property, SearchPlan, Spec, text};
+use quorum_kernel::{Budget, Endurance, Fault, LastingFault, Limit, Method, Mutant, Property, SearchPlan, Spec, text};
 
 use super::{Abd, Config, Request};
 
@@ -57,3 +57,10 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     ),
     Mutant::new("returns-early", "linearizable", SEARCH, |config| config.bugs.returns_early = true),
 ];
+
+pub const ENDURANCE: Endurance<Abd> = Endurance {
+    requests: &["put x 1", "get x"],
+    limits: &[Limit { id: "abd-limit-disk", covers: |_, fault| matches!(fault, LastingFault::NewDisk(_)) }],
+
+    ..Endurance::NEW
+};

@@ -13,7 +13,6 @@
 //!
 //! Deltas, nested maps and text. A peer that loses its disk would need a new name.
 
-mod endurance;
 mod picture;
 mod play;
 mod spec;

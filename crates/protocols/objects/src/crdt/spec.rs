@@ -1,10 +1,11 @@
-//! What the data types guarantee, their buggy variants, and the searches for them.
+//! What the data types guarantee, their buggy variants, the searches, and the faults that they work through.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_common::property::{self, always, of_state, possible};
 use quorum_kernel::{
-    Budget, Fault, FaultModel, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec, Text, TraceEvent, World, text,
+    Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Mode, Mutant, NodeId, Property, SearchPlan, Shared,
+    Spec, Text, TraceEvent, World, text,
 };
 
 use super::{Config, Crdt, Merge, Request, Shop, Write, types::Dot};
@@ -178,3 +179,10 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.forgets_removes = true,
     ),
 ];
+
+pub const ENDURANCE: Endurance<Crdt> = Endurance {
+    requests: &["add book", "restock", "remove book", "set open"],
+    limits: &[Limit { id: "crdt-limit-disk", covers: |_, fault| matches!(fault, LastingFault::NewDisk(_)) }],
+    after_repairs: &["converges"],
+    ..Endurance::NEW
+};

@@ -23,7 +23,6 @@
 
 mod client;
 mod directory;
-mod endurance;
 mod machine;
 mod map;
 mod message;

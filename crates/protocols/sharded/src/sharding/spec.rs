@@ -1,4 +1,4 @@
-//! What the store guarantees, its buggy variants, and the searches for them.
+//! What the store guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,8 @@ use quorum_common::{
     property::{self, always, of_state},
 };
 use quorum_kernel::{
-    Budget, Fault, Mode, Mutant, NodeId, NodeRef, Property, SearchPlan, Shared, Spec, TraceEvent, World, text,
+    Budget, Endurance, Fault, LastingFault, Limit, Mode, Mutant, NodeId, NodeRef, Property, SearchPlan, Shared, Spec,
+    TraceEvent, World, text,
 };
 use serde::Serialize;
 
@@ -135,3 +136,14 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.bugs.leaves_replies_behind = true,
     ),
 ];
+
+pub const ENDURANCE: Endurance<Sharding> = Endurance {
+    requests: &["put apple 1", "append pear 2", "count"],
+    limits: &[
+        Limit { id: "sharding-limit-majority", covers: |config, fault| config.layout.loses_majority(fault) },
+        Limit { id: "sharding-limit-leaders", covers: |config, fault| config.layout.cuts_groups(fault) },
+        Limit { id: "sharding-limit-disk", covers: |_, fault| matches!(fault, LastingFault::NewDisk(_)) },
+    ],
+    latency_ms: Some(30),
+    ..Endurance::NEW
+};

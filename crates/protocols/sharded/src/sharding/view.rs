@@ -74,7 +74,7 @@ impl LabProtocol for Sharding {
     const SETTINGS: &'static [Setting] = &[HASHES, CLEANUP];
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("hashes", 1)]];
     const SWEPT_REQUESTS: &'static [&'static str] = &["delete apple", "cas apple 1 4"];
-    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
+    const ENDURANCE: Option<Endurance<Self>> = Some(spec::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WIPE);
 

@@ -21,7 +21,6 @@
 //! run Raft instead of Paxos. They have no leader leases, so read locks and promises go through the log too.
 
 mod client;
-mod endurance;
 mod locks;
 mod message;
 mod picture;

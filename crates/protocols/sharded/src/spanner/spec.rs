@@ -1,12 +1,13 @@
-//! What Spanner guarantees, its buggy variants, and the searches for them. The properties don't look at timestamps. They
-//! give the clients' reads and writes to the history checker.
+//! What Spanner guarantees, its buggy variants, the searches, and the faults that it works through. The properties don't
+//! look at timestamps. They give the clients' reads and writes to the history checker.
 
 use std::sync::Arc;
 
 use quorum_checker::transactions::{Access, Ending, Level, Transaction, Verdict, judge};
 use quorum_common::property::{self, always, of_state};
 use quorum_kernel::{
-    Budget, Fault, FaultModel, Mode, Mutant, NodeRef, Property, SearchPlan, Shared, Spec, Text, TraceEvent, World, text,
+    Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Mode, Mutant, NodeRef, Property, SearchPlan, Shared,
+    Spec, Text, TraceEvent, World, text,
 };
 use serde::Serialize;
 
@@ -172,3 +173,16 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| (config.bugs.no_read_locks, config.bugs.no_conflict_check) = (true, true),
     ),
 ];
+
+pub const ENDURANCE: Endurance<Spanner> = Endurance {
+    requests: &["put x 200", "transfer x 30", "read"],
+    limits: &[
+        Limit { id: "spanner-limit-majority", covers: |config, fault| config.layout.loses_majority(fault) },
+        Limit { id: "spanner-limit-leaders", covers: |config, fault| config.layout.cuts_groups(fault) },
+        Limit { id: "spanner-limit-disk", covers: |_, fault| matches!(fault, LastingFault::NewDisk(_)) },
+    ],
+    latency_ms: Some(30),
+    // A follower that's cut off keeps its old copy of the locks.
+    after_repairs: &["releases-locks"],
+    ..Endurance::NEW
+};

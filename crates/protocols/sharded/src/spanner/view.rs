@@ -90,7 +90,7 @@ impl LabProtocol for Spanner {
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
     const SETTINGS: &'static [Setting] = &[UNCERTAINTY, SKEW];
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("uncertainty", 7), ("skew", 7)]];
-    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
+    const ENDURANCE: Option<Endurance<Self>> = Some(spec::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WRONG_CLOCKS);
 

@@ -13,7 +13,6 @@
 //! Disks and recovery. All banks are connected, while the paper only needs a path from each one to every other.
 
 mod bank;
-mod endurance;
 mod spec;
 mod view;
 

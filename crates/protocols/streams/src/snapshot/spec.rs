@@ -1,8 +1,9 @@
-//! What a snapshot guarantees, its buggy variants, and the searches for them.
+//! What a snapshot guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use quorum_common::property::{self, always, notes, of_state};
 use quorum_kernel::{
-    Budget, Fault, FaultModel, Mode, Mutant, Property, SearchPlan, Shared, Spec, TraceEvent, World, text,
+    Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Mode, Mutant, Property, SearchPlan, Shared, Spec,
+    TraceEvent, World, text,
 };
 
 use super::{COLLECTOR, Config, Message, Note, Snapshot};
@@ -87,3 +88,10 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         },
     ),
 ];
+
+pub const ENDURANCE: Endurance<Snapshot> = Endurance {
+    requests: &["pay c1 1", "pay c2 1", "snapshot"],
+    limits: &[Limit { id: "snapshot-limit-reliable", covers: |_, fault| !matches!(fault, LastingFault::Slow(_)) }],
+
+    ..Endurance::NEW
+};

@@ -15,7 +15,6 @@
 
 mod coordinator;
 mod counter;
-mod endurance;
 mod picture;
 mod sink;
 mod source;

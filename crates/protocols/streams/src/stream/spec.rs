@@ -1,11 +1,14 @@
-//! What the stream processor guarantees, its buggy variants, and the searches for them.
+//! What the stream processor guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::collections::BTreeSet;
 
 use quorum_common::property::{self, always, of_state};
-use quorum_kernel::{Budget, Fault, Mode, Mutant, Property, SearchPlan, Shared, Spec, TraceEvent, World, text};
+use quorum_kernel::{
+    Budget, Endurance, Fault, LastingFault, Limit, Mode, Mutant, Property, SearchPlan, Shared, Spec, TraceEvent, World,
+    text,
+};
 
-use super::{COUNTER, Config, Message, Record, SINK, Stream, Write};
+use super::{COORDINATOR, COUNTER, Config, Message, Record, SINK, Stream, Write};
 
 /// The orders that the counter has processed, and whether it has processed one of them again.
 type Ghost = property::Ghost<(BTreeSet<Record>, bool)>;
@@ -121,3 +124,20 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.transactions_expire = true,
     ),
 ];
+
+pub const ENDURANCE: Endurance<Stream> = Endurance {
+    requests: &["order"],
+    limits: &[
+        Limit { id: "stream-limit-standby", covers: |_, fault| stops_task(fault) },
+        Limit {
+            id: "stream-limit-disk",
+            covers: |_, fault| matches!(fault, LastingFault::NewDisk(COORDINATOR | SINK)),
+        },
+    ],
+    latency_ms: Some(100),
+    ..Endurance::NEW
+};
+
+fn stops_task(fault: LastingFault) -> bool {
+    fault.unreachable().is_some() || fault.cuts(|id| id == COORDINATOR || id == COUNTER, |_| true)
+}

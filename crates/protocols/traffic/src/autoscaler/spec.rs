@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_common::property::{self, always};
+use quorum_common::{
+    faults::takes_out,
+    property::{self, always},
+};
 use quorum_kernel::{
     Budget, Endurance, Fault, LastingFault, Limit, Mutant, NodeId, Property, SearchPlan, Shared, Spec, TraceEvent,
     World, text,
@@ -159,14 +162,8 @@ pub const MUTANTS: &[Mutant<Config>] = &[
 
 pub const ENDURANCE: Endurance<Autoscaler> = Endurance {
     requests: &["job", "job", "job"],
-    limits: &[Limit { id: "autoscaler-limit-controller", covers: affects_controller }],
+    limits: &[Limit { id: "autoscaler-limit-controller", covers: |_, fault| takes_out(CONTROLLER, fault) }],
     latency_ms: Some(40),
     gives_up: Note::is_failure,
     ..Endurance::NEW
 };
-
-fn affects_controller(_: &Config, fault: LastingFault) -> bool {
-    fault.unreachable() == Some(CONTROLLER)
-        || fault == LastingFault::NewDisk(CONTROLLER)
-        || fault.cuts(NodeId::is_client, |id| id == CONTROLLER)
-}

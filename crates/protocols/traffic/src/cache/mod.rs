@@ -23,7 +23,6 @@
 mod chats;
 mod config;
 mod database;
-mod endurance;
 mod entries;
 mod picture;
 mod play;

@@ -1,9 +1,15 @@
-//! What the cache guarantees, its buggy variants, and the searches.
+//! What the cache guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::collections::BTreeMap;
 
-use quorum_common::property::{self, always, notes, of_state};
-use quorum_kernel::{Budget, Fault, Mode, Mutant, Property, SearchPlan, Shared, Spec, Text, TraceEvent, World, text};
+use quorum_common::{
+    faults::takes_out,
+    property::{self, always, notes, of_state},
+};
+use quorum_kernel::{
+    Budget, Endurance, Fault, LastingFault, Limit, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec, Text,
+    TraceEvent, World, text,
+};
 
 use super::{CACHE, Cache, Config, DATABASE, Entries, Message, Row, State, Timer, Visit, Word, web::Phase};
 use crate::users::{self, Note};
@@ -171,3 +177,19 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         (config.bugs.trusts_reply_order, config.bugs.drops_unread) = (true, true);
     }),
 ];
+
+pub const ENDURANCE: Endurance<Cache> = Endurance {
+    requests: &["put pizza 12", "get pizza"],
+    limits: &[
+        Limit { id: "cache-limit-database", covers: |_, fault| takes_out(DATABASE, fault) },
+        Limit { id: "cache-limit-deletions", covers: stops_deletions },
+        Limit { id: "cache-limit-disk", covers: |_, fault| fault == LastingFault::NewDisk(CACHE) },
+    ],
+    latency_ms: Some(50),
+    gives_up: Note::is_failure,
+    ..Endurance::NEW
+};
+
+fn stops_deletions(_: &Config, fault: LastingFault) -> bool {
+    fault == LastingFault::Deaf(CACHE) || fault.cuts(|id| id == CACHE, |id| id == DATABASE)
+}

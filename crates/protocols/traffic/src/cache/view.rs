@@ -71,7 +71,7 @@ impl LabProtocol for Cache {
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
         &[&[("warm", 1), ("lease", 30), ("queue", 1), ("writer-deletes", 1)]];
     const SWEPT_REQUESTS: &'static [&'static str] = &["set timeout 200"];
-    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
+    const ENDURANCE: Option<Endurance<Self>> = Some(spec::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WIPE);
 

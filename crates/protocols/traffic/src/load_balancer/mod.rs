@@ -23,7 +23,6 @@
 
 mod balancer;
 mod config;
-mod endurance;
 mod policy;
 mod spec;
 mod view;

@@ -83,7 +83,7 @@ impl LabProtocol for LoadBalancer {
         &[("deadlines", 1)],
     ];
     const SWEPT_REQUESTS: &'static [&'static str] = &["set timeout 400"];
-    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
+    const ENDURANCE: Option<Endurance<Self>> = Some(spec::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WIPE);
 

@@ -26,7 +26,6 @@
 mod config;
 mod coordinator;
 pub mod corpus;
-mod endurance;
 pub mod index;
 mod indexing;
 mod picture;

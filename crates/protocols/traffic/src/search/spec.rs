@@ -1,16 +1,17 @@
-//! What the search guarantees, its buggy variants, and the searches for them.
+//! What the search guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::{collections::BTreeMap, sync::Arc};
 
 use quorum_common::property::{self, always, notes, of_state};
 use quorum_kernel::{
-    Budget, Fault, FaultModel, Method, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec, Status, Text,
-    TraceEvent, World, text,
+    Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Method, Mode, Mutant, NodeId, Property, SearchPlan,
+    Shared, Spec, Status, Text, TraceEvent, World, text,
 };
 use serde::Serialize;
 
 use super::{
     COORDINATOR, Config, Goal, Message, Page, Query, Search, State,
+    config::shard_of,
     corpus::{self, Hit},
     reference::Reference,
 };
@@ -206,3 +207,17 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.bugs.no_deadline = true,
     ),
 ];
+
+pub const ENDURANCE: Endurance<Search> = Endurance {
+    requests: &["find tomato", "more tomato", "search cheese rice"],
+    limits: &[Limit { id: "search-limit-coordinator", covers: affects_single_node }],
+    latency_ms: Some(25),
+    gives_up: Note::is_failure,
+    ..Endurance::NEW
+};
+
+fn affects_single_node(config: &Config, fault: LastingFault) -> bool {
+    let has_no_twin = |id: NodeId| !id.is_client() && id != COORDINATOR && config.copies(shard_of(id)).len() == 1;
+    fault.unreachable().is_some_and(|id| id == COORDINATOR || has_no_twin(id))
+        || fault.cuts(|id| id.is_client() || has_no_twin(id), |id| id == COORDINATOR)
+}

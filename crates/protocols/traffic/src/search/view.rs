@@ -61,7 +61,7 @@ impl LabProtocol for Search {
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
         &[&[("partial", 1), ("hedge", 1), ("queue", 1), ("cancel", 1)]];
     const SWEPT_REQUESTS: &'static [&'static str] = &["cancel", "set hedge 50"];
-    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
+    const ENDURANCE: Option<Endurance<Self>> = Some(spec::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WIPE);
 
