@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use quorum_common::{
-    faults::takes_out,
+    faults::{takes_out, targeted},
     property::{self, always, of_state},
 };
 use quorum_kernel::{
@@ -224,48 +224,44 @@ fn check_primaries(ghost: &mut Shared<Ghost>, world: &World<FileSystem>, happene
 }
 
 /// Two chunkservers, and one append.
-const fn plan(property: &'static str, crashes: u8, fires: u8) -> SearchPlan {
+const fn plan(crashes: u8, fires: u8) -> SearchPlan {
     let budget = Budget::NONE.with(Fault::Crash, crashes).with(Fault::Fire, fires);
-    SearchPlan { requests: &["c1 append a"], budget, within_steps: false, property: Some(property), ..SearchPlan::NEW }
+    SearchPlan { requests: &["c1 append a"], budget, within_steps: false, ..SearchPlan::NEW }
 }
 
 /// A node crashes, and two timers expire.
-pub const SEARCH: SearchPlan = plan("appends-kept", 1, 2);
+pub const SEARCH: SearchPlan = SearchPlan { property: Some("appends-kept"), ..plan(1, 2) };
 
 /// The master's clock is fast, so it thinks that the lease has ended.
-pub const FAST_CLOCK: SearchPlan =
-    SearchPlan { start: "invoke c1 append a; settle", requests: &["c2 append b"], ..plan("one-primary", 0, 2) };
+pub const FAST_CLOCK: SearchPlan = SearchPlan {
+    start: "invoke c1 append a; settle",
+    requests: &["c2 append b"],
+    property: Some("one-primary"),
+    ..plan(0, 2)
+};
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // HDFS does this by default.
-    Mutant::new("acks-before-sync", "some-copy", plan("some-copy", 2, 0), |config| config.bugs.acks_before_sync = true),
+    targeted("acks-before-sync", "some-copy", plan(2, 0), |config| config.bugs.acks_before_sync = true),
     // Modeled on HDFS-7065, which was a race between threads.
-    Mutant::new("version-goes-back", "versions-rise", plan("versions-rise", 0, 1), |config| {
-        config.bugs.version_goes_back = true
-    }),
-    Mutant::new(
+    targeted("version-goes-back", "versions-rise", plan(0, 1), |config| config.bugs.version_goes_back = true),
+    targeted(
         "ignores-versions",
         "appends-kept",
-        SearchPlan { start: MISSED_APPEND, requests: &["c2 append c"], ..plan("appends-kept", 0, 2) },
+        SearchPlan { start: MISSED_APPEND, requests: &["c2 append c"], ..plan(0, 2) },
         |config| config.bugs.ignores_versions = true,
     ),
-    Mutant::new(
+    targeted(
         "forgets-lease",
         "one-primary",
-        SearchPlan {
-            servers: 4,
-            clients: 2,
-            requests: &[],
-            method: Method::Sweep { seeds: 2_000 },
-            ..plan("one-primary", 0, 0)
-        },
+        SearchPlan { servers: 4, clients: 2, requests: &[], method: Method::Sweep { seeds: 2_000 }, ..plan(0, 0) },
         |config| config.bugs.forgets_lease = true,
     ),
     // Modeled on HDFS-1972: after a failover, the master deletes copies because of reports that are no longer true.
-    Mutant::new(
+    targeted(
         "trusts-old-reports",
         "one-copy-left",
-        SearchPlan { servers: 2, start: OLD_HEARTBEAT, requests: &["c1 append b"], ..plan("one-copy-left", 1, 0) },
+        SearchPlan { servers: 2, start: OLD_HEARTBEAT, requests: &["c1 append b"], ..plan(1, 0) },
         |config| config.bugs.trusts_old_reports = true,
     ),
 ];

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use quorum_common::property::{self, always, of_state};
+use quorum_common::{
+    faults::targeted,
+    property::{self, always, of_state},
+};
 use quorum_kernel::{
     Budget, Endurance, Fault, LastingFault, Limit, Method, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec,
     TraceEvent, World, text,
@@ -95,48 +98,34 @@ pub const WIPE: SearchPlan =
     SearchPlan { budget: Budget::NONE.with(Fault::Wipe, 1).with(Fault::Fire, 1), ..one_reduce(0, 0) };
 
 /// n4 has published R2, and n3 is working on R1.
-const HALF_DONE: &str = "invoke c1 count to be; settle; fire n3 work; settle; fire n4 work; settle";
+const HALF_DONE: SearchPlan =
+    SearchPlan { start: "invoke c1 count to be; settle; fire n3 work; settle; fire n4 work; settle", ..plan(1, 2) };
+
 /// n3 and n4 are both working on the only reduce.
-const BACKED_UP: &str = "invoke c1 count to be; settle; fire n3 work; settle; fire n1 backup; settle";
+const BACKED_UP: SearchPlan = SearchPlan {
+    start: "invoke c1 count to be; settle; fire n3 work; settle; fire n1 backup; settle",
+    ..one_reduce(0, 2)
+};
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // SPARK-23207, 2018.
-    Mutant::new(
-        "order-dependent-split",
-        "same-as-sequential",
-        SearchPlan { start: HALF_DONE, ..plan(1, 2) },
-        |config| {
-            config.bugs.order_dependent_split = true;
-        },
-    ),
-    Mutant::new(
-        "output-named-by-attempt",
-        "same-as-sequential",
-        SearchPlan { start: BACKED_UP, ..one_reduce(0, 2) },
-        |config| {
-            config.bugs.output_named_by_attempt = true;
-        },
-    ),
+    Mutant::new("order-dependent-split", "same-as-sequential", HALF_DONE, |config| {
+        config.bugs.order_dependent_split = true;
+    }),
+    Mutant::new("output-named-by-attempt", "same-as-sequential", BACKED_UP, |config| {
+        config.bugs.output_named_by_attempt = true;
+    }),
     Mutant::new(
         "delete-then-rename",
         "whole-files",
-        SearchPlan { start: BACKED_UP, within_steps: true, ..one_reduce(1, 2) },
-        |config| {
-            config.bugs.delete_then_rename = true;
-        },
+        SearchPlan { start: BACKED_UP.start, within_steps: true, ..one_reduce(1, 2) },
+        |config| config.bugs.delete_then_rename = true,
     ),
-    Mutant::new(
-        "keeps-dead-maps",
-        "job-finishes",
-        SearchPlan { property: Some("job-finishes"), ..one_reduce(1, 0) },
-        |config| {
-            config.bugs.keeps_dead_maps = true;
-        },
-    ),
+    targeted("keeps-dead-maps", "job-finishes", one_reduce(1, 0), |config| config.bugs.keeps_dead_maps = true),
     Mutant::new(
         "counts-completions",
         "same-as-sequential",
-        SearchPlan { servers: 5, start: BACKED_UP, ..plan(0, 2) },
+        SearchPlan { servers: 5, start: BACKED_UP.start, ..plan(0, 2) },
         |config| config.bugs.counts_completions = true,
     ),
     // Spark before SPARK-8425 (pull request 6870, 2015).
@@ -146,15 +135,10 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         SearchPlan { servers: 5, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW },
         |config| config.bugs.retries_same_worker = true,
     ),
-    Mutant::new(
-        "writes-in-place",
-        "same-as-sequential",
-        SearchPlan { start: BACKED_UP, ..one_reduce(0, 2) },
-        |config| {
-            (config.has_pieces, config.bugs.writes_in_place) = (true, true);
-        },
-    ),
-    Mutant::new("deals-new-words", "same-as-sequential", SearchPlan { start: HALF_DONE, ..plan(1, 2) }, |config| {
+    Mutant::new("writes-in-place", "same-as-sequential", BACKED_UP, |config| {
+        (config.has_pieces, config.bugs.writes_in_place) = (true, true);
+    }),
+    Mutant::new("deals-new-words", "same-as-sequential", HALF_DONE, |config| {
         (config.bugs.order_dependent_split, config.bugs.deals_new_words) = (true, true);
     }),
 ];

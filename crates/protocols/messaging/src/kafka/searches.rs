@@ -1,28 +1,23 @@
 //! Kafka's buggy variants, and the searches for them. Each variant is today's protocol with one of its old rules, or with a
 //! tempting fix for that rule.
 
-use quorum_kernel::{Budget, Fault, Mutant, SearchPlan};
+use quorum_common::faults::{ONE_WIPE, crashes, fires, targeted};
+use quorum_kernel::{Fault, Mutant, SearchPlan};
 
 use super::Config;
 
-const fn plan(property: &'static str, start: &'static str, fires: u8) -> SearchPlan {
-    let budget = Budget::NONE.with(Fault::Fire, fires);
-    SearchPlan {
-        servers: 4,
-        clients: 1,
-        budget,
-        within_steps: false,
-        start,
-        property: Some(property),
-        ..SearchPlan::NEW
-    }
+const fn plan(start: &'static str, timers: u8) -> SearchPlan {
+    SearchPlan { servers: 4, clients: 1, budget: fires(timers), within_steps: false, start, ..SearchPlan::NEW }
 }
+
+/// One record is produced, and a timer expires.
+const ONE_RECORD: SearchPlan = SearchPlan { requests: &["c1 produce a"], ..plan("settle", 1) };
 
 /// Two brokers get one record. A node crashes, and a timer expires.
 pub const SEARCH: SearchPlan = SearchPlan {
     servers: 3,
     requests: &["c1 produce a"],
-    budget: Budget::NONE.with(Fault::Crash, 1).with(Fault::Fire, 1),
+    budget: crashes(1).with(Fault::Fire, 1),
     within_steps: false,
     start: "settle",
     ..SearchPlan::NEW
@@ -30,7 +25,7 @@ pub const SEARCH: SearchPlan = SearchPlan {
 
 /// The controller loses its disk, and believes again that all brokers are in sync.
 pub const WIPE: SearchPlan =
-    SearchPlan { budget: Budget::NONE.with(Fault::Wipe, 1).with(Fault::Fire, 1), ..plan("isr-complete", LAGGING, 0) };
+    SearchPlan { budget: ONE_WIPE.with(Fault::Fire, 1), property: Some("isr-complete"), ..plan(LAGGING, 0) };
 
 /// n4 is out of sync, and the others have a.
 const LAGGING: &str = "settle; fire n2 lag n4; settle; cut n4>n2; cut n2>n4; invoke c1 produce a; settle";
@@ -52,64 +47,34 @@ const CONFUSED: &str = "
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // Jepsen, 2013. It was the default until Kafka 0.11.
-    Mutant::new("unclean-election", "no-lost-writes", plan("no-lost-writes", LAGGING, 2), |config| {
-        config.bugs.unclean_election = true;
-    }),
+    targeted("unclean-election", "no-lost-writes", plan(LAGGING, 2), |config| config.bugs.unclean_election = true),
     // Before KIP-101.
-    Mutant::new(
-        "truncates-to-watermark",
-        "isr-complete",
-        SearchPlan { requests: &["c1 produce a"], ..plan("isr-complete", "settle", 1) },
-        |config| config.bugs.truncates_to_watermark = true,
-    ),
+    targeted("truncates-to-watermark", "isr-complete", ONE_RECORD, |config| config.bugs.truncates_to_watermark = true),
     // KAFKA-6361, before KIP-279.
-    Mutant::new(
-        "trusts-foreign-epoch",
-        "logs-match",
-        SearchPlan { clients: 2, ..plan("logs-match", FORKED, 2) },
-        |config| config.bugs.trusts_foreign_epoch = true,
-    ),
-    // Before KIP-320.
-    Mutant::new("unfenced-fetches", "isr-complete", plan("isr-complete", CONFUSED, 0), |config| {
-        config.bugs.unfenced_fetches = true
+    targeted("trusts-foreign-epoch", "logs-match", SearchPlan { clients: 2, ..plan(FORKED, 2) }, |config| {
+        config.bugs.trusts_foreign_epoch = true;
     }),
+    // Before KIP-320.
+    targeted("unfenced-fetches", "isr-complete", plan(CONFUSED, 0), |config| config.bugs.unfenced_fetches = true),
     // Before KIP-966.
-    Mutant::new(
+    targeted(
         "last-replica-standing",
         "no-lost-writes",
-        SearchPlan {
-            servers: 3,
-            budget: Budget::NONE.with(Fault::Crash, 1).with(Fault::Fire, 1),
-            ..plan("no-lost-writes", "invoke c1 produce a; settle", 0)
-        },
+        SearchPlan { servers: 3, budget: crashes(1).with(Fault::Fire, 1), ..plan("invoke c1 produce a; settle", 0) },
         |config| config.bugs.last_replica_standing = true,
     ),
-    Mutant::new(
-        "not-idempotent",
-        "no-duplicates",
-        SearchPlan { servers: 3, requests: &["c1 produce a"], ..plan("no-duplicates", "settle", 1) },
-        |config| config.bugs.not_idempotent = true,
-    ),
+    targeted("not-idempotent", "no-duplicates", SearchPlan { servers: 3, ..ONE_RECORD }, |config| {
+        config.bugs.not_idempotent = true;
+    }),
     // Kafka never had these four.
-    Mutant::new(
-        "forgets-committed",
-        "no-duplicates",
-        SearchPlan { servers: 3, requests: &["c1 produce a"], ..plan("no-duplicates", "settle", 1) },
-        |config| config.bugs.forgets_committed = true,
-    ),
-    Mutant::new(
-        "truncates-to-leader",
-        "isr-complete",
-        SearchPlan { requests: &["c1 produce a"], ..plan("isr-complete", "settle", 1) },
-        |config| config.bugs.truncates_to_leader = true,
-    ),
-    Mutant::new(
-        "keeps-newer-records",
-        "logs-match",
-        SearchPlan { clients: 2, ..plan("logs-match", FORKED, 2) },
-        |config| config.bugs.keeps_newer_records = true,
-    ),
-    Mutant::new("elects-longest-log", "no-lost-writes", plan("no-lost-writes", LAGGING, 2), |config| {
+    targeted("forgets-committed", "no-duplicates", SearchPlan { servers: 3, ..ONE_RECORD }, |config| {
+        config.bugs.forgets_committed = true;
+    }),
+    targeted("truncates-to-leader", "isr-complete", ONE_RECORD, |config| config.bugs.truncates_to_leader = true),
+    targeted("keeps-newer-records", "logs-match", SearchPlan { clients: 2, ..plan(FORKED, 2) }, |config| {
+        config.bugs.keeps_newer_records = true;
+    }),
+    targeted("elects-longest-log", "no-lost-writes", plan(LAGGING, 2), |config| {
         (config.bugs.unclean_election, config.bugs.elects_longest_log) = (true, true);
     }),
 ];

@@ -165,7 +165,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.bugs.no_delivery_limit = true,
     ),
     Mutant::new("forgets-applied-ids", "applied-once", plan(ONE, 0, 3), |config| {
-        config.bugs.forgets_applied_ids = true
+        config.bugs.forgets_applied_ids = true;
     }),
     Mutant::new("acks-first", "no-lost-jobs", plan(ONE, 1, 0), |config| config.bugs.acks_first = true),
     Mutant::new("confirms-before-disk", "no-lost-jobs", SearchPlan { start: "", ..plan(ONE, 1, 0) }, |config| {
@@ -174,9 +174,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("accepts-old-generation", "only-owner-commits", plan(ONE, 0, 2), |config| {
         (config.is_group, config.bugs.accepts_old_generation) = (true, true);
     }),
-    Mutant::new("remembers-last-id", "applied-once", TWO_JOBS, |config| {
-        config.bugs.remembers_last_id = true;
-    }),
+    Mutant::new("remembers-last-id", "applied-once", TWO_JOBS, |config| config.bugs.remembers_last_id = true),
 ];
 
 pub const ENDURANCE: Endurance<WorkQueue> = Endurance {

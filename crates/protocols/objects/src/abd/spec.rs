@@ -1,10 +1,11 @@
 //! What the register guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use quorum_common::{
+    faults::ONE_WIPE,
     linearizable::{self, SingleCopy},
     property::{self, always},
 };
-use quorum_kernel::{Budget, Endurance, Fault, LastingFault, Limit, Method, Mutant, Property, SearchPlan, Spec, text};
+use quorum_kernel::{Endurance, LastingFault, Limit, Method, Mutant, Property, SearchPlan, Spec, text};
 
 use super::{Abd, Config, Request};
 
@@ -40,7 +41,7 @@ const WRITING: &str = "
 pub const SEARCH: SearchPlan = plan(WRITING, &["c2 get x", "c2 get x"]);
 
 /// A server loses its disk.
-pub const WIPE: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Wipe, 1), ..plan(WRITING, &["c1 get x"]) };
+pub const WIPE: SearchPlan = SearchPlan { budget: ONE_WIPE, ..plan(WRITING, &["c1 get x"]) };
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("no-write-back", "linearizable", SEARCH, |config| config.bugs.no_write_back = true),
@@ -51,9 +52,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         "overwrites",
         "linearizable",
         SearchPlan { method: Method::Sweep { seeds: 2_000 }, ..plan("", &[]) },
-        |config| {
-            config.bugs.overwrites = true;
-        },
+        |config| config.bugs.overwrites = true,
     ),
     Mutant::new("returns-early", "linearizable", SEARCH, |config| config.bugs.returns_early = true),
 ];

@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_common::property::{self, always, of_state, possible};
+use quorum_common::{
+    faults::{ONE_WIPE, crashes, fires, targeted},
+    property::{self, always, of_state, possible},
+};
 use quorum_kernel::{
     Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Mode, Mutant, NodeId, Property, SearchPlan, Shared,
     Spec, Text, TraceEvent, World, text,
@@ -107,74 +110,58 @@ fn check_pairs(ghost: &mut Shared<Ghost>, world: &World<Crdt>, happened: &[Trace
     }
 }
 
-const fn plan(property: &'static str, requests: &'static [&'static str]) -> SearchPlan {
-    SearchPlan { servers: 0, clients: 2, requests, within_steps: false, property: Some(property), ..SearchPlan::NEW }
+const fn plan(requests: &'static [&'static str]) -> SearchPlan {
+    SearchPlan { servers: 0, clients: 2, requests, within_steps: false, ..SearchPlan::NEW }
 }
 
 const ADD_AND_REMOVE: &[&str] = &["c1 add book", "c2 add book", "c1 remove book", "c2 remove book"];
 
 /// Three peers get two adds and two removes in every order, and one message arrives twice.
-pub const SEARCH: SearchPlan = SearchPlan {
-    clients: 3,
-    budget: Budget::NONE.with(Fault::Duplicate, 1),
-    property: None,
-    ..plan("", ADD_AND_REMOVE)
-};
+pub const SEARCH: SearchPlan =
+    SearchPlan { clients: 3, budget: Budget::NONE.with(Fault::Duplicate, 1), ..plan(ADD_AND_REMOVE) };
 
 /// A peer loses its disk, and uses a dot again.
-pub const WIPE: SearchPlan = SearchPlan {
-    budget: Budget::NONE.with(Fault::Wipe, 1),
-    ..plan("same-updates-same-value", &["c1 add book", "c1 add pen"])
-};
+pub const WIPE: SearchPlan =
+    SearchPlan { budget: ONE_WIPE, property: Some("same-updates-same-value"), ..plan(&["c1 add book", "c1 add pen"]) };
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // §4.4 of Amazon's Dynamo paper, 2007: "deleted items can resurface".
-    Mutant::new("merges-by-union", "matches-meaning", plan("matches-meaning", ADD_AND_REMOVE), |config| {
-        config.merge = Merge::ByUnion;
-    }),
+    targeted("merges-by-union", "matches-meaning", plan(ADD_AND_REMOVE), |config| config.merge = Merge::ByUnion),
     // basho/riak_dt, pull request 82, 2014.
-    Mutant::new(
+    targeted(
         "keeps-common-items",
         "matches-meaning",
         SearchPlan {
             clients: 3,
             options: &[("syncs", 0)],
             start: "invoke c1 add book; invoke c2 add book; invoke c1 sync c3; settle",
-            ..plan("matches-meaning", &["c1 remove book", "c2 sync c1", "c2 remove book", "c3 sync c1", "c1 sync c2"])
+            ..plan(&["c1 remove book", "c2 sync c1", "c2 remove book", "c3 sync c1", "c1 sync c2"])
         },
         |config| config.merge = Merge::KeepsCommonItems,
     ),
     // basho/riak_dt, pull request 78, 2014.
-    Mutant::new("skips-equal-vectors", "matches-meaning", plan("matches-meaning", ADD_AND_REMOVE), |config| {
+    targeted("skips-equal-vectors", "matches-meaning", plan(ADD_AND_REMOVE), |config| {
         config.merge = Merge::SkipsEqualVectors;
     }),
-    Mutant::new(
-        "trusts-clocks",
-        "matches-meaning",
-        plan("matches-meaning", &["c2 set open", "c1 set closed"]),
-        |config| {
-            config.trusts_clocks = true;
-        },
-    ),
+    targeted("trusts-clocks", "matches-meaning", plan(&["c2 set open", "c1 set closed"]), |config| {
+        config.trusts_clocks = true;
+    }),
     // After automerge-classic's issue 145: a document that was loaded again reused the IDs of its elements.
-    Mutant::new(
+    targeted(
         "reuses-dots",
         "matches-meaning",
-        SearchPlan {
-            budget: Budget::NONE.with(Fault::Crash, 1),
-            ..plan("matches-meaning", &["c1 add book", "c1 remove book", "c1 add pen"])
-        },
+        SearchPlan { budget: crashes(1), ..plan(&["c1 add book", "c1 remove book", "c1 add pen"]) },
         |config| config.reuses_dots = true,
     ),
     // As with Cassandra's tombstones, if a replica is away for longer than their grace period.
-    Mutant::new(
+    targeted(
         "forgets-removes",
         "matches-meaning",
         SearchPlan {
             options: &[("syncs", 0)],
             start: "invoke c1 add book; invoke c1 sync c2; settle",
-            budget: Budget::NONE.with(Fault::Fire, 1),
-            ..plan("matches-meaning", &["c2 remove book", "c1 sync c2"])
+            budget: fires(1),
+            ..plan(&["c2 remove book", "c1 sync c2"])
         },
         |config| config.forgets_removes = true,
     ),

@@ -1,6 +1,7 @@
 //! The buggy variants, and the searches that check them and the correct protocol.
 
-use quorum_kernel::{Budget, Fault, Method, Mutant, SearchPlan};
+use quorum_common::faults::{crashes, fires};
+use quorum_kernel::{Fault, Method, Mutant, SearchPlan};
 
 use super::config::Config;
 
@@ -22,7 +23,7 @@ const MOVING: SearchPlan = SearchPlan {
 };
 
 /// While the pod moves, a node crashes.
-const CRASH: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Crash, 1), ..MOVING };
+const CRASH: SearchPlan = SearchPlan { budget: crashes(1), ..MOVING };
 
 /// A timer expires too.
 pub const SEARCH: SearchPlan = SearchPlan { budget: CRASH.budget.with(Fault::Fire, 1), ..CRASH };
@@ -45,19 +46,12 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new(
         "force-deletes",
         "at-most-one",
-        SearchPlan {
-            start: "settle; invoke c1 scale db 1; settle; fire n4 silence n5",
-            budget: Budget::NONE.with(Fault::Fire, 1),
-            ..RUNNING
-        },
+        SearchPlan { start: "settle; invoke c1 scale db 1; settle; fire n4 silence n5", budget: fires(1), ..RUNNING },
         |config| config.evicts_gracefully = false,
     ),
-    Mutant::new(
-        "deletes-by-name",
-        "at-most-one",
-        SearchPlan { budget: Budget::NONE.with(Fault::Fire, 1), ..MOVING },
-        |config| config.removes_by_uid = false,
-    ),
+    Mutant::new("deletes-by-name", "at-most-one", SearchPlan { budget: fires(1), ..MOVING }, |config| {
+        config.removes_by_uid = false;
+    }),
     // Kubernetes issue 89488.
     Mutant::new("keeps-watches", "converges", SWEEP, |config| config.closes_watches = false),
     Mutant::new("ignores-versions", "one-controller", SWEEP, |config| {

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use quorum_common::{
+    faults::{ONE_WIPE, fires, targeted},
     linearizable::{self, SingleCopy},
     property::{self, always, of_state},
 };
 use quorum_kernel::{
-    Budget, Endurance, Fault, LastingFault, Limit, Mode, Mutant, NodeId, NodeRef, Property, SearchPlan, Shared, Spec,
+    Endurance, Fault, LastingFault, Limit, Mode, Mutant, NodeId, NodeRef, Property, SearchPlan, Shared, Spec,
     TraceEvent, World, text,
 };
 use serde::Serialize;
@@ -98,9 +99,8 @@ fn check_scans(ghost: &mut Shared<Ghost>, _: &World<Sharding>, happened: &Events
     }
 }
 
-const fn plan(property: &'static str, start: &'static str, requests: &'static [&'static str], fires: u8) -> SearchPlan {
-    let budget = Budget::NONE.with(Fault::Fire, fires);
-    SearchPlan { clients: 2, requests, budget, within_steps: false, start, property: Some(property), ..SearchPlan::NEW }
+const fn plan(requests: &'static [&'static str], timers: u8) -> SearchPlan {
+    SearchPlan { clients: 2, requests, budget: fires(timers), within_steps: false, start: STORED, ..SearchPlan::NEW }
 }
 
 /// n2 has two ranges, and apple is in the first one.
@@ -108,31 +108,25 @@ const STORED: &str = "invoke c1 put apple 1; invoke c1 split kiwi; settle";
 const MOVE: &str = "c2 move apple n3";
 
 /// A client writes and counts while its key moves. A node crashes, and a timer expires.
-pub const SEARCH: SearchPlan = SearchPlan {
-    budget: Budget::NONE.with(Fault::Fire, 1).with(Fault::Crash, 1),
-    property: None,
-    ..plan("", STORED, &[MOVE, "c1 append apple 2", "c1 count"], 0)
-};
+pub const SEARCH: SearchPlan =
+    SearchPlan { budget: fires(1).with(Fault::Crash, 1), ..plan(&[MOVE, "c1 append apple 2", "c1 count"], 0) };
 
 /// A shard loses its disk.
-pub const WIPE: SearchPlan =
-    SearchPlan { budget: Budget::NONE.with(Fault::Wipe, 1), ..plan("exact-scans", STORED, &["c1 count"], 0) };
+pub const WIPE: SearchPlan = SearchPlan { budget: ONE_WIPE, property: Some("exact-scans"), ..plan(&["c1 count"], 0) };
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // MongoDB's SERVER-3645 and SERVER-33753.
-    Mutant::new("counts-orphans", "exact-scans", plan("exact-scans", STORED, &[MOVE, "c1 count"], 0), |config| {
+    targeted("counts-orphans", "exact-scans", plan(&[MOVE, "c1 count"], 0), |config| {
         config.bugs.counts_orphans = true;
     }),
-    Mutant::new("scans-trust-map", "exact-scans", plan("exact-scans", STORED, &[MOVE, "c1 count"], 1), |config| {
+    targeted("scans-trust-map", "exact-scans", plan(&[MOVE, "c1 count"], 1), |config| {
         config.bugs.scans_trust_map = true;
     }),
-    Mutant::new("keeps-serving", "one-owner", plan("one-owner", STORED, &[MOVE], 0), |config| {
-        config.bugs.keeps_serving = true;
-    }),
-    Mutant::new(
+    targeted("keeps-serving", "one-owner", plan(&[MOVE], 0), |config| config.bugs.keeps_serving = true),
+    targeted(
         "leaves-replies-behind",
         "linearizable",
-        plan("linearizable", STORED, &[MOVE, "c1 append apple 2", "c1 get apple"], 1),
+        plan(&[MOVE, "c1 append apple 2", "c1 get apple"], 1),
         |config| config.bugs.leaves_replies_behind = true,
     ),
 ];

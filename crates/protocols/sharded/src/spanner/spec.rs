@@ -4,10 +4,13 @@
 use std::sync::Arc;
 
 use quorum_checker::transactions::{Access, Ending, Level, Transaction, Verdict, judge};
-use quorum_common::property::{self, always, of_state};
+use quorum_common::{
+    faults::{fires, targeted},
+    property::{self, always, of_state},
+};
 use quorum_kernel::{
-    Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Mode, Mutant, NodeRef, Property, SearchPlan, Shared,
-    Spec, Text, TraceEvent, World, text,
+    Endurance, FaultModel, LastingFault, Limit, Mode, Mutant, NodeRef, Property, SearchPlan, Shared, Spec, Text,
+    TraceEvent, World, text,
 };
 use serde::Serialize;
 
@@ -133,45 +136,36 @@ fn check(ghost: &mut Ghost, level: Level) {
 }
 
 /// Clocks stand still in a search. So a commit wait that ends there is a wrong clock, which only `serializable` survives.
-const fn plan(property: &'static str, requests: &'static [&'static str], fires: u8) -> SearchPlan {
-    let budget = Budget::NONE.with(Fault::Fire, fires);
-    SearchPlan { servers: 2, requests, budget, within_steps: false, property: Some(property), ..SearchPlan::NEW }
+const fn plan(requests: &'static [&'static str], timers: u8) -> SearchPlan {
+    SearchPlan { servers: 2, requests, budget: fires(timers), within_steps: false, ..SearchPlan::NEW }
 }
 
+const WRITE_AND_READ: &[&str] = &["c1 put x 1", "c2 read"];
 const TRANSFER_AND_READ: &[&str] = &["c2 transfer y 30", "c1 read"];
 
 /// A read meets a transfer, and a timer expires.
-pub const SEARCH: SearchPlan = plan("serializable", TRANSFER_AND_READ, 1);
+pub const SEARCH: SearchPlan = SearchPlan { property: Some("serializable"), ..plan(TRANSFER_AND_READ, 1) };
 
 /// The clocks are much worse than the nodes believe.
 pub const WRONG_CLOCKS: SearchPlan =
-    SearchPlan { options: &[("skew", 200)], ..plan("externally-consistent", &["c1 put x 1", "c2 read"], 1) };
+    SearchPlan { options: &[("skew", 200)], property: Some("externally-consistent"), ..plan(WRITE_AND_READ, 1) };
 
 pub const MUTANTS: &[Mutant<Config>] = &[
-    Mutant::new(
-        "no-commit-wait",
-        "externally-consistent",
-        plan("externally-consistent", &["c1 put x 1", "c2 read"], 0),
-        |config| config.bugs.no_commit_wait = true,
-    ),
-    Mutant::new("forgets-read-promise", "serializable", plan("serializable", TRANSFER_AND_READ, 1), |config| {
+    targeted("no-commit-wait", "externally-consistent", plan(WRITE_AND_READ, 0), |config| {
+        config.bugs.no_commit_wait = true;
+    }),
+    targeted("forgets-read-promise", "serializable", plan(TRANSFER_AND_READ, 1), |config| {
         config.bugs.forgets_read_promise = true;
     }),
-    Mutant::new("reads-past-prepare", "serializable", plan("serializable", TRANSFER_AND_READ, 1), |config| {
+    targeted("reads-past-prepare", "serializable", plan(TRANSFER_AND_READ, 1), |config| {
         config.bugs.reads_past_prepare = true;
     }),
-    Mutant::new(
-        "snapshot-isolation",
-        "serializable",
-        plan("serializable", &["c1 withdraw x 150", "c2 withdraw y 150"], 2),
-        |config| config.bugs.no_read_locks = true,
-    ),
-    Mutant::new(
-        "no-conflict-check",
-        "serializable",
-        plan("serializable", &["c1 withdraw x 150", "c2 withdraw x 150"], 2),
-        |config| (config.bugs.no_read_locks, config.bugs.no_conflict_check) = (true, true),
-    ),
+    targeted("snapshot-isolation", "serializable", plan(&["c1 withdraw x 150", "c2 withdraw y 150"], 2), |config| {
+        config.bugs.no_read_locks = true;
+    }),
+    targeted("no-conflict-check", "serializable", plan(&["c1 withdraw x 150", "c2 withdraw x 150"], 2), |config| {
+        (config.bugs.no_read_locks, config.bugs.no_conflict_check) = (true, true);
+    }),
 ];
 
 pub const ENDURANCE: Endurance<Spanner> = Endurance {

@@ -83,9 +83,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         "late-markers",
         "consistent-cut",
         SearchPlan { requests: &["c1 snapshot", "c1 pay c2 3"], ..ONE },
-        |config| {
-            config.sends_markers_at_once = false;
-        },
+        |config| config.sends_markers_at_once = false,
     ),
 ];
 

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use quorum_common::property::{self, always, of_state};
+use quorum_common::{
+    faults::targeted,
+    property::{self, always, of_state},
+};
 use quorum_kernel::{
     Budget, Endurance, Fault, LastingFault, Limit, Mode, Mutant, Property, SearchPlan, Shared, Spec, TraceEvent, World,
     text,
@@ -109,20 +112,14 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("skips-alignment", "counted-once", SearchPlan { clients: 2, ..plan(&["c1 order"], 0, 1) }, |config| {
         config.aligns = false;
     }),
-    Mutant::new(
-        "commits-only-notified",
-        "all-output",
-        SearchPlan { property: Some("all-output"), ..plan(&["c1 order"], 0, 2) },
-        |config| config.commits_earlier_ones = false,
-    ),
+    targeted("commits-only-notified", "all-output", plan(&["c1 order"], 0, 2), |config| {
+        config.commits_earlier_ones = false;
+    }),
     Mutant::new("no-transactions", "output-once", plan(&["c1 order"], 1, 1), |config| config.uses_transactions = false),
     // Flink's pull request 4910: Kafka aborts a transaction that isn't committed in time, although its checkpoint is complete.
-    Mutant::new(
-        "transactions-expire",
-        "all-output",
-        SearchPlan { property: Some("all-output"), ..plan(&["c1 order"], 0, 2) },
-        |config| config.transactions_expire = true,
-    ),
+    targeted("transactions-expire", "all-output", plan(&["c1 order"], 0, 2), |config| {
+        config.transactions_expire = true;
+    }),
 ];
 
 pub const ENDURANCE: Endurance<Stream> = Endurance {

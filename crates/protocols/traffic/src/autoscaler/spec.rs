@@ -3,12 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_common::{
-    faults::takes_out,
+    faults::{ONE_WIPE, fires, takes_out},
     property::{self, always},
 };
 use quorum_kernel::{
-    Budget, Endurance, Fault, LastingFault, Limit, Mutant, NodeId, Property, SearchPlan, Shared, Spec, TraceEvent,
-    World, text,
+    Endurance, Fault, Limit, Mutant, NodeId, Property, SearchPlan, Shared, Spec, TraceEvent, World, text,
 };
 use serde::Serialize;
 
@@ -119,7 +118,7 @@ fn check_undershoot(ghost: &mut Shared<Ghost>, world: &World<Autoscaler>, happen
 pub const SEARCH: SearchPlan = SearchPlan {
     options: &[("load", 0), ("retries", 0), ("work", 500), ("window", 2)],
     requests: &["c1 job"],
-    budget: Budget::NONE.with(Fault::Fire, 3).with(Fault::Crash, 1),
+    budget: fires(3).with(Fault::Crash, 1),
     within_steps: false,
     ..SearchPlan::NEW
 };
@@ -129,11 +128,11 @@ const SCALED: SearchPlan = SearchPlan {
     start: "fire n1 poll; settle; invoke c1 job; settle; fire n2 work; settle; fire n1 poll; settle",
     requests: &[],
     clients: 1,
-    budget: Budget::NONE.with(Fault::Fire, 1),
+    budget: fires(1),
     ..SEARCH
 };
 
-pub const WIPE: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Wipe, 1), ..SCALED };
+pub const WIPE: SearchPlan = SearchPlan { budget: ONE_WIPE, ..SCALED };
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // Kubernetes's documentation, "Stability of workload scale".
@@ -141,23 +140,18 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new(
         "forgets-window",
         "no-flapping",
-        SearchPlan { budget: Budget::NONE.with(Fault::Fire, 1).with(Fault::Crash, 1), ..SCALED },
+        SearchPlan { budget: fires(1).with(Fault::Crash, 1), ..SCALED },
         |config| config.bugs.forgets_window = true,
     ),
     Mutant::new(
         "counts-booting",
         "no-overshoot",
-        SearchPlan { servers: 4, requests: &["c1 job"], budget: Budget::NONE.with(Fault::Fire, 2), ..SCALED },
+        SearchPlan { servers: 4, requests: &["c1 job"], budget: fires(2), ..SCALED },
         |config| config.bugs.counts_booting = true,
     ),
-    Mutant::new(
-        "silent-is-idle",
-        "keeps-enough",
-        SearchPlan { budget: Budget::NONE.with(Fault::Fire, 4), ..SCALED },
-        |config| {
-            config.bugs.silent_is_idle = true;
-        },
-    ),
+    Mutant::new("silent-is-idle", "keeps-enough", SearchPlan { budget: fires(4), ..SCALED }, |config| {
+        config.bugs.silent_is_idle = true;
+    }),
 ];
 
 pub const ENDURANCE: Endurance<Autoscaler> = Endurance {

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use quorum_common::{
-    faults::takes_out,
+    faults::{ONE_WIPE, crashes, fires, takes_out},
     property::{self, always, notes, of_state},
 };
 use quorum_kernel::{
-    Budget, Endurance, Fault, LastingFault, Limit, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec, Text,
-    TraceEvent, World, text,
+    Endurance, Fault, LastingFault, Limit, Mode, Mutant, Property, SearchPlan, Shared, Spec, Text, TraceEvent, World,
+    text,
 };
 
 use super::{CACHE, Cache, Config, DATABASE, Entries, Message, Row, State, Timer, Visit, Word, web::Phase};
@@ -133,7 +133,7 @@ const CALM: SearchPlan = SearchPlan {
 };
 
 /// A node crashes too, and a timer expires.
-pub const SEARCH: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Crash, 1).with(Fault::Fire, 1), ..CALM };
+pub const SEARCH: SearchPlan = SearchPlan { budget: crashes(1).with(Fault::Fire, 1), ..CALM };
 
 /// c1 has a token, and the old row is on its way to it.
 const FILLING: SearchPlan = SearchPlan {
@@ -145,7 +145,7 @@ const FILLING: SearchPlan = SearchPlan {
 };
 
 /// The cache forgets how often it has started, so a token repeats.
-pub const WIPE: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Wipe, 1), ..FILLING };
+pub const WIPE: SearchPlan = SearchPlan { budget: ONE_WIPE, ..FILLING };
 
 /// A visit is canceled while the cache answers it, and the next one asks for another key.
 const CANCELED: SearchPlan = SearchPlan {
@@ -158,20 +158,14 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     // redis-py's issue 2624, March 2023.
     Mutant::new("trusts-reply-order", "right-key", CANCELED, |config| config.bugs.trusts_reply_order = true),
     // After Facebook's outage of September 23, 2010.
-    Mutant::new(
-        "deletes-on-error",
-        "errors-dont-evict",
-        SearchPlan { budget: Budget::NONE.with(Fault::Fire, 1), ..CALM },
-        |config| config.bugs.deletes_on_error = true,
-    ),
+    Mutant::new("deletes-on-error", "errors-dont-evict", SearchPlan { budget: fires(1), ..CALM }, |config| {
+        config.bugs.deletes_on_error = true;
+    }),
     Mutant::new("no-leases", "no-stale-fill", CALM, |config| config.bugs.no_leases = true),
     Mutant::new("deletes-before-commit", "no-stale-fill", CALM, |config| config.bugs.deletes_before_commit = true),
-    Mutant::new(
-        "reuses-tokens",
-        "no-stale-fill",
-        SearchPlan { budget: Budget::NONE.with(Fault::Crash, 1), ..FILLING },
-        |config| config.bugs.reuses_tokens = true,
-    ),
+    Mutant::new("reuses-tokens", "no-stale-fill", SearchPlan { budget: crashes(1), ..FILLING }, |config| {
+        config.bugs.reuses_tokens = true;
+    }),
     Mutant::new("never-says-wait", "one-filler", CALM, |config| config.bugs.never_says_wait = true),
     Mutant::new("drops-unread", "right-key", CANCELED, |config| {
         (config.bugs.trusts_reply_order, config.bugs.drops_unread) = (true, true);

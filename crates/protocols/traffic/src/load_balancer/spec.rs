@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_common::property::{self, always, of_state};
+use quorum_common::{
+    faults::{ONE_WIPE, fires},
+    property::{self, always, of_state},
+};
 use quorum_kernel::{
     Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Mode, Mutant, NodeId, Property, SearchPlan, Shared,
     Spec, Status, Text, TraceEvent, World, text,
@@ -205,16 +208,24 @@ fn waiting(world: &World<LoadBalancer>) -> u32 {
 pub const SEARCH: SearchPlan = SearchPlan {
     options: &[("load", 0), ("backoff", 0)],
     requests: &["c1 job"],
-    budget: Budget::NONE.with(Fault::Fire, 3).with(Fault::Crash, 1),
+    budget: fires(3).with(Fault::Crash, 1),
     within_steps: false,
     ..SearchPlan::NEW
 };
 
 /// A client loses its disk while an answer is on its way, and then uses the same ID again.
-pub const WIPE: SearchPlan =
-    SearchPlan { start: "invoke c1 job; settle; fire n2 work", budget: Budget::NONE.with(Fault::Wipe, 1), ..SEARCH };
+pub const WIPE: SearchPlan = SearchPlan { start: "invoke c1 job; settle; fire n2 work", budget: ONE_WIPE, ..SEARCH };
 
-const TIMERS: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Fire, 4), ..SEARCH };
+const TIMERS: SearchPlan = SearchPlan { budget: fires(4), ..SEARCH };
+
+/// One worker is busy, and the other one fails each job at once.
+const BROKEN_WORKER: SearchPlan = SearchPlan {
+    options: &[("load", 0), ("backoff", 0), ("policy", 3)],
+    start: "invoke c1 slow-job; invoke c1 break n3; settle",
+    requests: &["c1 job", "c1 job"],
+    budget: Budget::NONE,
+    ..SEARCH
+};
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // After DynamoDB's outage of September 20, 2015.
@@ -223,22 +234,11 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("ejects-everyone", "keeps-routing", TIMERS, |config| config.has_panic_threshold = false),
     Mutant::new("leaks-count", "counts-match", TIMERS, |config| config.counts_timeouts = false),
     // Google's Site Reliability Engineering, chapter 20, "Least-Loaded Round Robin".
-    Mutant::new(
-        "errors-look-idle",
-        "avoids-failing",
-        SearchPlan {
-            options: &[("load", 0), ("backoff", 0), ("policy", 3)],
-            start: "invoke c1 slow-job; invoke c1 break n3; settle",
-            requests: &["c1 job", "c1 job"],
-            budget: Budget::NONE,
-            ..SEARCH
-        },
-        |config| config.counts_errors = false,
-    ),
+    Mutant::new("errors-look-idle", "avoids-failing", BROKEN_WORKER, |config| config.counts_errors = false),
     Mutant::new(
         "serves-expired",
         "no-dead-work",
-        SearchPlan { servers: 2, requests: &["c1 job", "c1 job"], budget: Budget::NONE.with(Fault::Fire, 2), ..SEARCH },
+        SearchPlan { servers: 2, requests: &["c1 job", "c1 job"], budget: fires(2), ..SEARCH },
         |config| (config.has_deadlines, config.serves_expired) = (true, true),
     ),
     Mutant::new("accepts-late-probes", "keeps-routing", TIMERS, |config| {
@@ -247,13 +247,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new(
         "errors-look-busy",
         "avoids-failing",
-        SearchPlan {
-            options: &[("load", 0), ("backoff", 0), ("policy", 3)],
-            start: "invoke c1 slow-job; invoke c1 break n3; settle",
-            requests: &["c1 job", "c1 job", "c1 job", "c1 job", "c1 job"],
-            budget: Budget::NONE,
-            ..SEARCH
-        },
+        SearchPlan { requests: &["c1 job"; 5], ..BROKEN_WORKER },
         |config| (config.counts_errors, config.errors_look_busy) = (false, true),
     ),
 ];

@@ -2,10 +2,13 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use quorum_common::property::{self, always, notes, of_state};
+use quorum_common::{
+    faults::{ONE_WIPE, crashes, fires},
+    property::{self, always, notes, of_state},
+};
 use quorum_kernel::{
-    Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Method, Mode, Mutant, NodeId, Property, SearchPlan,
-    Shared, Spec, Status, Text, TraceEvent, World, text,
+    Endurance, Fault, FaultModel, LastingFault, Limit, Method, Mode, Mutant, NodeId, Property, SearchPlan, Shared,
+    Spec, Status, Text, TraceEvent, World, text,
 };
 use serde::Serialize;
 
@@ -161,25 +164,21 @@ const CALM: SearchPlan = SearchPlan {
     ..SearchPlan::NEW
 };
 
-const TIMER: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Fire, 1), ..CALM };
+const TIMER: SearchPlan = SearchPlan { budget: fires(1), ..CALM };
 
 /// Two nodes crash, and two timers expire.
-pub const SEARCH: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Crash, 2).with(Fault::Fire, 2), ..CALM };
+pub const SEARCH: SearchPlan = SearchPlan { budget: crashes(2).with(Fault::Fire, 2), ..CALM };
 
 /// A client loses its disk, and uses an ID again for another word.
-pub const WIPE: SearchPlan = SearchPlan {
-    servers: 3,
-    requests: &["c1 find peanut", "c1 find cheese"],
-    budget: Budget::NONE.with(Fault::Wipe, 1),
-    ..CALM
-};
+pub const WIPE: SearchPlan =
+    SearchPlan { servers: 3, requests: &["c1 find peanut", "c1 find cheese"], budget: ONE_WIPE, ..CALM };
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // Elasticsearch's pull request 45739, 2019.
     Mutant::new(
         "ignores-unavailable",
         "complete-or-error",
-        SearchPlan { servers: 3, budget: Budget::NONE.with(Fault::Crash, 2), ..CALM },
+        SearchPlan { servers: 3, budget: crashes(2), ..CALM },
         |config| config.bugs.ignores_unavailable = true,
     ),
     // What a client sees if it only reads the HTTP status, as in Elasticsearch's issue 18978.
@@ -196,9 +195,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         "local-statistics",
         "honest-answer",
         SearchPlan { servers: 6, requests: &["c1 search cheese rice"], ..CALM },
-        |config| {
-            config.bugs.local_statistics = true;
-        },
+        |config| config.bugs.local_statistics = true,
     ),
     Mutant::new(
         "no-deadline",

@@ -2,7 +2,8 @@
 
 use core::ops::RangeInclusive;
 
-use quorum_kernel::{BadChoice, Budget, Choice, Endurance, Fault, LabProtocol, Members, Mutant, SearchPlan, Setting};
+use quorum_common::faults::{ONE_WIPE, fires};
+use quorum_kernel::{BadChoice, Choice, Endurance, Fault, LabProtocol, Members, Mutant, SearchPlan, Setting};
 
 use crate::causal_broadcast::{
     CausalBroadcast, Config, Predicate, State,
@@ -54,11 +55,9 @@ impl LabProtocol for CausalBroadcast {
     ];
     const ENDURANCE: Option<Endurance<Self>> = Some(crate::causal_broadcast::endurance::ENDURANCE);
     /// Two of three nodes write a post. A node crashes, and one timer expires, so posts can arrive twice.
-    const SEARCH: SearchPlan =
-        SearchPlan { budget: Budget::NONE.with(Fault::Fire, 1).with(Fault::Crash, 1), ..TWO_AUTHORS };
+    const SEARCH: SearchPlan = SearchPlan { budget: fires(1).with(Fault::Crash, 1), ..TWO_AUTHORS };
     /// A node loses its disk, so its clocks start again at 0.
-    const OUTSIDE_FAULT_MODEL: Option<SearchPlan> =
-        Some(SearchPlan { budget: Budget::NONE.with(Fault::Wipe, 1), ..TWO_AUTHORS });
+    const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(SearchPlan { budget: ONE_WIPE, ..TWO_AUTHORS });
 
     type Predicate = Predicate;
 

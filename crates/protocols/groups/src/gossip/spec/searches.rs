@@ -1,9 +1,10 @@
 //! Searches worth running. Members never stop pinging, so the number of expiring timers limits each search.
 
-use quorum_kernel::{Bounds, Budget, Fault, SearchPlan, Timing};
+use quorum_common::faults::fires;
+use quorum_kernel::{Bounds, Fault, SearchPlan, Timing};
 
-const fn fires(servers: u8, fires: u8, property: &'static str) -> SearchPlan {
-    let budget = Budget::NONE.with(Fault::Fire, fires);
+const fn plan(servers: u8, timers: u8, property: &'static str) -> SearchPlan {
+    let budget = fires(timers);
     SearchPlan { servers, budget, within_steps: false, property: Some(property), ..SearchPlan::NEW }
 }
 
@@ -11,36 +12,33 @@ const fn fires(servers: u8, fires: u8, property: &'static str) -> SearchPlan {
 /// false alarms, so this checks all other safety properties.
 pub const WITHIN_FAULT_MODEL: SearchPlan = SearchPlan {
     options: &[("period", 3)],
-    budget: Budget::NONE.with(Fault::Fire, 3).with(Fault::Crash, 1),
+    budget: fires(3).with(Fault::Crash, 1),
     within_steps: false,
     ..SearchPlan::NEW
 };
 
 /// A member that's slow enough is declared dead.
-pub const OUTSIDE_FAULT_MODEL: SearchPlan = fires(3, 3, "no-false-alarm");
+pub const OUTSIDE_FAULT_MODEL: SearchPlan = plan(3, 3, "no-false-alarm");
 
 /// A member restarts twice, and its messages arrive out of order.
 pub const LATE_NEWS: SearchPlan =
-    SearchPlan { budget: Budget::NONE.with(Fault::Fire, 2).with(Fault::Crash, 2), ..fires(2, 0, "newer-news-wins") };
+    SearchPlan { budget: fires(2).with(Fault::Crash, 2), ..plan(2, 0, "newer-news-wins") };
 
 /// An ack arrives when its sender is already suspected.
-pub const LATE_ACK: SearchPlan = fires(3, 2, "own-incarnation");
+pub const LATE_ACK: SearchPlan = plan(3, 2, "own-incarnation");
 
 /// A suspect refutes the suspicion in time.
-pub const REFUTATION: SearchPlan = fires(2, 3, "time-to-answer");
+pub const REFUTATION: SearchPlan = plan(2, 3, "time-to-answer");
 
 /// Messages and timers are on time. A member crashes before it answers a ping, and is back before the period ends.
 pub const QUICK_RESTART: SearchPlan = SearchPlan {
     options: &[("period", 3), ("suspicion", 0), ("indirect", 0)],
-    budget: Budget::NONE.with(Fault::Fire, 4).with(Fault::Crash, 1),
+    budget: fires(4).with(Fault::Crash, 1),
     within_steps: true,
     timing: Timing::Bounded(Bounds { drift: None, delay: Some(1), pause: None }),
-    ..fires(2, 0, "no-false-alarm")
+    ..plan(2, 0, "no-false-alarm")
 };
 
 /// Two members lose their pings, and declare each other dead.
-pub const BOTH_DEAD: SearchPlan = SearchPlan {
-    options: &[("suspicion", 0)],
-    budget: Budget::NONE.with(Fault::Fire, 4).with(Fault::Drop, 2),
-    ..fires(2, 0, "lists-converge")
-};
+pub const BOTH_DEAD: SearchPlan =
+    SearchPlan { options: &[("suspicion", 0)], budget: fires(4).with(Fault::Drop, 2), ..plan(2, 0, "lists-converge") };

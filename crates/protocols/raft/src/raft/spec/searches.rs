@@ -1,27 +1,26 @@
 //! The searches for violations that are worth running.
 
-use quorum_kernel::{Bounds, Budget, Fault, Method, SearchPlan, Timing};
+use quorum_common::faults::fires;
+use quorum_kernel::{Bounds, Fault, Method, SearchPlan, Timing};
 
 use crate::raft::{DRIFT, Reads};
 
 /// Two timers expire and one server crashes, at any moment. This is enough to break servers that forget something or
 /// skip a check, and it's the search of the correct protocol.
-pub const FIRES_AND_CRASH: SearchPlan =
-    SearchPlan { budget: Budget::NONE.with(Fault::Fire, 2).with(Fault::Crash, 1), ..SearchPlan::NEW };
+pub const FIRES_AND_CRASH: SearchPlan = SearchPlan { budget: fires(2).with(Fault::Crash, 1), ..SearchPlan::NEW };
 
 /// The same, but looking for a lost entry. A server that answers before it writes can lose more than its vote.
 pub const LOST_ENTRY: SearchPlan = SearchPlan { property: Some("leader-completeness"), ..FIRES_AND_CRASH };
 
 /// Just outside of the fault model: a server loses its disk and votes a second time.
-pub const OUTSIDE_FAULT_MODEL: SearchPlan =
-    SearchPlan { budget: Budget::NONE.with(Fault::Fire, 2).with(Fault::Wipe, 1), ..SearchPlan::NEW };
+pub const OUTSIDE_FAULT_MODEL: SearchPlan = SearchPlan { budget: fires(2).with(Fault::Wipe, 1), ..SearchPlan::NEW };
 
 /// A search from the start can't reach figure 8, which takes five servers and about forty actions. So this one starts
 /// at the figure's state (c).
 pub const FIGURE_8: SearchPlan = SearchPlan {
     servers: 5,
     clients: 1,
-    budget: Budget::NONE.with(Fault::Fire, 1),
+    budget: fires(1),
     start: "
         # (a) n1 leads term 1, and copies an entry to n2 only.
         fire n1 election; settle
@@ -40,23 +39,19 @@ pub const FIGURE_8: SearchPlan = SearchPlan {
 /// Two clients write at the same time, and one of them can retry.
 pub const TWO_WRITERS: SearchPlan = SearchPlan {
     requests: &["c1 put x 1", "c2 put x 2"],
-    budget: Budget::NONE.with(Fault::Fire, 1),
+    budget: fires(1),
     property: Some("state-machine-safety"),
     ..SearchPlan::NEW
 };
 
 /// n1 leads, and a client writes while another server starts an election.
-pub const SECOND_ELECTION: SearchPlan = SearchPlan {
-    requests: &["c1 put x 1"],
-    budget: Budget::NONE.with(Fault::Fire, 1),
-    start: "fire n1 election; settle",
-    ..LOST_ENTRY
-};
+pub const SECOND_ELECTION: SearchPlan =
+    SearchPlan { requests: &["c1 put x 1"], budget: fires(1), start: "fire n1 election; settle", ..LOST_ENTRY };
 
 /// n1 has an entry from term 1 at index 2, where the other servers have committed one from term 2.
 pub const LEFTOVER_ENTRY: SearchPlan = SearchPlan {
     clients: 1,
-    budget: Budget::NONE.with(Fault::Fire, 2),
+    budget: fires(2),
     start: "fire n1 election; settle; cut n1|n2; cut n1|n3; invoke c1 put x 1; settle; crash n1
         fire n2 election; settle; restart n1; heal n1|n2; heal n1|n3",
     ..SearchPlan::NEW
@@ -66,7 +61,7 @@ pub const LEFTOVER_ENTRY: SearchPlan = SearchPlan {
 pub const REPLACED_LEADER: SearchPlan = SearchPlan {
     options: &[("reads", Reads::ReadIndex as u32)],
     requests: &["c1 put x 1", "c2 get x"],
-    budget: Budget::NONE.with(Fault::Fire, 1),
+    budget: fires(1),
     start: "fire n1 election; settle; cut n1|n2; cut n1|n3; fire n2 election; settle",
     ..SearchPlan::NEW
 };
@@ -82,7 +77,7 @@ pub const LATE_ANSWER: SearchPlan = SearchPlan {
 /// n1 has committed a write, and has crashed before it could tell its followers.
 pub const NEW_LEADER: SearchPlan = SearchPlan {
     requests: &["c1 get x"],
-    budget: Budget::NONE.with(Fault::Fire, 2),
+    budget: fires(2),
     start: "fire n1 election; settle; invoke c1 put x 1; settle; crash n1",
     ..REPLACED_LEADER
 };
@@ -91,7 +86,7 @@ pub const NEW_LEADER: SearchPlan = SearchPlan {
 /// every clock multiplies the states, so this search uses random walks.
 pub const DRIFTING_CLOCKS: SearchPlan = SearchPlan {
     options: &[("reads", Reads::Lease as u32), ("election-timeout", 5)],
-    budget: Budget::NONE.with(Fault::Fire, 3),
+    budget: fires(3),
     timing: Timing::Bounded(Bounds { drift: Some(DRIFT), delay: Some(0), pause: None }),
     method: Method::Walk { walks: 20_000, steps: 100 },
     ..SearchPlan::NEW

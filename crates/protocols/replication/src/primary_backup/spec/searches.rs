@@ -1,10 +1,7 @@
 //! Searches worth running. Timers can expire at any moment, so the service can remove a server that's still running.
 
+use quorum_common::faults::fires;
 use quorum_kernel::{Budget, Fault, SearchPlan};
-
-const fn fires(times: u8) -> Budget {
-    Budget::NONE.with(Fault::Fire, times)
-}
 
 /// A primary, a backup and the service. One client writes and another reads, while two timers expire.
 const WRITE_AND_READ: SearchPlan = SearchPlan {

@@ -1,5 +1,6 @@
 //! The searches that are worth running, and the buggy variants that they catch.
 
+use quorum_common::faults::{crashes, fires};
 use quorum_kernel::{Budget, Fault, Mutant, SearchPlan};
 
 use crate::quorum_store::Config;
@@ -13,8 +14,7 @@ pub const NOT_LINEARIZABLE: SearchPlan = SearchPlan { property: Some("linearizab
 
 const WRITE_AND_READ: SearchPlan = SearchPlan { requests: &["c1 put x 1", "c2 get x"], ..WRITE_AND_TWO_READS };
 
-const WITH_CRASH: SearchPlan =
-    SearchPlan { budget: Budget::NONE.with(Fault::Crash, 1), within_steps: false, ..WRITE_AND_READ };
+const WITH_CRASH: SearchPlan = SearchPlan { budget: crashes(1), within_steps: false, ..WRITE_AND_READ };
 
 const WITH_DUPLICATE: SearchPlan =
     SearchPlan { options: &[("r", 1), ("w", 3)], budget: Budget::NONE.with(Fault::Duplicate, 1), ..WRITE_AND_READ };
@@ -25,7 +25,7 @@ const TWO_WRITES: SearchPlan = SearchPlan { requests: &["c1 put x 1", "c2 put x 
 const HANDOFF: SearchPlan = SearchPlan {
     options: &[("n", 1), ("sloppy", 1)],
     requests: &["c2 put x 1"],
-    budget: Budget::NONE.with(Fault::Fire, 2),
+    budget: fires(2),
     ..WRITE_AND_TWO_READS
 };
 
