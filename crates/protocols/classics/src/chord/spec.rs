@@ -2,13 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use quorum_common::{
-    faults::fires,
-    property::{self, always, of_state},
-};
+use quorum_common::property::{self, always, of_state};
 use quorum_kernel::{
-    Endurance, Fault, FaultModel, LastingFault, Limit, Method, Mode, Mutant, NodeId, NodeRef, Property, SearchPlan,
-    Shared, Spec, TraceEvent, World, text,
+    Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Method, Mode, Mutant, NodeId, NodeRef, Property,
+    SearchPlan, Shared, Spec, TraceEvent, World, text,
 };
 
 use super::{
@@ -121,7 +118,7 @@ pub const ENDURANCE: Endurance<Chord> = Endurance {
 pub const JOIN_AND_CRASH: SearchPlan = SearchPlan {
     servers: 4,
     options: &[("fingers", 0)],
-    budget: fires(3).with(Fault::Crash, 1),
+    budget: Budget::NONE.with(Fault::Fire, 3).with(Fault::Crash, 1),
     within_steps: false,
     property: Some("live-successor"),
     ..SearchPlan::NEW
@@ -137,7 +134,8 @@ const LOOKUP: SearchPlan = SearchPlan {
 };
 
 /// A slow server is mistaken for a dead one, so a lookup skips it.
-pub const WRONG_TIMEOUT: SearchPlan = SearchPlan { servers: 4, requests: &["c1 find 20"], budget: fires(2), ..LOOKUP };
+pub const WRONG_TIMEOUT: SearchPlan =
+    SearchPlan { servers: 4, requests: &["c1 find 20"], budget: Budget::NONE.with(Fault::Fire, 2), ..LOOKUP };
 
 /// For three rounds, a partition separates n1 and n3 from n2 and n4, so each side forms its own ring.
 const TWO_RINGS: SearchPlan = SearchPlan {

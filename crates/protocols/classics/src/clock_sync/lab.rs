@@ -2,9 +2,9 @@
 
 use core::ops::RangeInclusive;
 
-use quorum_common::faults::fires;
 use quorum_kernel::{
-    BadChoice, Choice, Endurance, Fault, LabProtocol, LastingFault, Limit, Members, Method, Mutant, SearchPlan, Setting,
+    BadChoice, Budget, Choice, Endurance, Fault, LabProtocol, LastingFault, Limit, Members, Method, Mutant, SearchPlan,
+    Setting,
 };
 
 use super::{Bugs, ClockSync, Config, Predicate, State};
@@ -33,7 +33,7 @@ impl LabProtocol for ClockSync {
         Mutant::new("any-reply", "current-reply", Self::SEARCH, |config| config.bugs.any_reply = true),
         Mutant::new("accepts-late", "current-reply", Self::SEARCH, |config| config.bugs.accepts_late = true),
         Mutant::new("accepts-duplicates", "current-reply", Self::SEARCH, |config| {
-            config.bugs.accepts_duplicates = true;
+            config.bugs.accepts_duplicates = true
         }),
     ];
     const ENDURANCE: Option<Endurance<Self>> = Some(Endurance {
@@ -50,7 +50,7 @@ impl LabProtocol for ClockSync {
     const SEARCH: SearchPlan = SearchPlan {
         servers: 1,
         requests: &["c1 sync", "c1 sync"],
-        budget: fires(2).with(Fault::Duplicate, 1).with(Fault::Crash, 1),
+        budget: Budget::NONE.with(Fault::Fire, 2).with(Fault::Duplicate, 1).with(Fault::Crash, 1),
         ..SearchPlan::NEW
     };
     /// The server's clock is wrong, and a client with one server can't notice that.

@@ -2,7 +2,6 @@
 
 use core::ops::RangeInclusive;
 
-use quorum_common::faults::fires;
 use quorum_kernel::{
     BadChoice, Budget, Choice, Endurance, Fault, LabProtocol, LastingFault, Limit, Members, Mutant, SearchPlan, Setting,
 };
@@ -49,7 +48,8 @@ impl LabProtocol for RicartAgrawala {
         ..Endurance::NEW
     });
     /// Two of three nodes want the lock. A node crashes, and two timers expire, so requests can arrive twice.
-    const SEARCH: SearchPlan = SearchPlan { budget: fires(2).with(Fault::Crash, 1), ..NO_FAULTS };
+    const SEARCH: SearchPlan =
+        SearchPlan { budget: Budget::NONE.with(Fault::Fire, 2).with(Fault::Crash, 1), ..NO_FAULTS };
     /// A node loses its disk, and takes a number that's too low.
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(with_one(Fault::Wipe));
 

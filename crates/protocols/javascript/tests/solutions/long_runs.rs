@@ -36,6 +36,13 @@ const READ_BUGS: &[Variant] = &[
 
 const MISPLACES_OLD_APPEND: (&str, &str) = ("m.prev + k - s.base", "Math.max(m.prev - s.base, 0) + k");
 const KEEPS_OWN_TERM: (&str, &str) = ("baseTerm: m.baseTerm,", "baseTerm: this.termAt(m.base) ?? m.baseTerm,");
+const EVERY_100: (&str, &str) = ("EVERY = 50", "EVERY = 100");
+const EVERY_200: (&str, &str) = ("EVERY = 50", "EVERY = 200");
+const LOOKS_IN_TABLE: (&str, &str) = ("op.id > (lastId[client] ?? 0)", "!lastId.seen?.includes(client + op.id)");
+const KEEPS_TABLE: (&str, &str) = (
+    "lastId[client] = op.id;",
+    "lastId[client] = op.id; lastId.seen = [...lastId.seen ?? [], client + op.id].slice(-TABLE_SIZE);",
+);
 
 const LONG_RUN_BUGS: &[Variant] = &[
     // RedisLabs/raft, issue 49.
@@ -55,24 +62,18 @@ const LONG_RUN_BUGS: &[Variant] = &[
     (
         "snapshot of 200 without IDs",
         SNAPSHOTS,
-        &[
-            ("EVERY = 50", "EVERY = 200"),
-            ("structuredClone(this.memory.state)", "{ ...structuredClone(this.memory.state), lastId: {} }"),
-        ],
+        &[EVERY_200, ("structuredClone(this.memory.state)", "{ ...structuredClone(this.memory.state), lastId: {} }")],
     ),
     (
         "install keeps its own IDs",
         SNAPSHOTS,
-        &[
-            ("EVERY = 50", "EVERY = 100"),
-            ("this.memory.state = structuredClone(state)", "this.memory.state.values = { ...state.values }"),
-        ],
+        &[EVERY_100, ("this.memory.state = structuredClone(state)", "this.memory.state.values = { ...state.values }")],
     ),
     (
         "install saves the old state",
         SNAPSHOTS,
         &[
-            ("EVERY = 50", "EVERY = 200"),
+            EVERY_200,
             ("{ base, baseTerm, state, entries };", "{ base, baseTerm, state: this.disk.raft.state, entries };"),
         ],
     ),
@@ -87,16 +88,13 @@ const LONG_RUN_BUGS: &[Variant] = &[
     (
         "snapshot is never sent",
         SNAPSHOTS,
-        &[
-            ("EVERY = 50", "EVERY = 100"),
-            (r#"return this.tell(peer, { kind: "Install", base, baseTerm, state, round })"#, "return"),
-        ],
+        &[EVERY_100, (r#"return this.tell(peer, { kind: "Install", base, baseTerm, state, round })"#, "return")],
     ),
     (
         "snapshot in two writes",
         SNAPSHOTS,
         &[
-            ("EVERY = 50", "EVERY = 100"),
+            EVERY_100,
             (
                 "this.disk.raft = { base, baseTerm: this",
                 "this.disk.taken = base; this.disk.raft = { base, baseTerm: this",
@@ -104,17 +102,13 @@ const LONG_RUN_BUGS: &[Variant] = &[
             ("commitIndex: base, state", "commitIndex: Math.max(base, this.disk.taken ?? 0), state"),
         ],
     ),
-    (
-        "snapshot drops later entries",
-        SNAPSHOTS,
-        &[("EVERY = 50", "EVERY = 100"), ("entries: this.entriesAfter(base)", "entries: []")],
-    ),
+    ("snapshot drops later entries", SNAPSHOTS, &[EVERY_100, ("entries: this.entriesAfter(base)", "entries: []")]),
     ("vote ignores the snapshot", SNAPSHOTS, &[("m.last < this.last", "m.last < this.disk.raft.entries.length")]),
     (
         "empty log has no last term",
         SNAPSHOTS,
         &[
-            ("EVERY = 50", "EVERY = 100"),
+            EVERY_100,
             ("const lastTerm = this.termAt(this.last)", "const lastTerm = this.disk.raft.entries.at(-1)?.term ?? 0"),
         ],
     ),
@@ -200,28 +194,8 @@ const LONG_RUN_BUGS: &[Variant] = &[
     ),
     ("IDs as strings from 100", STORE, &[("op.id > (lastId[client] ?? 0)", "pad(op.id) > pad(lastId[client] ?? 0)")]),
     ("IDs as strings from 100", LOCK, &[("op.id > (lastId[client] ?? 0)", "pad(op.id) > pad(lastId[client] ?? 0)")]),
-    (
-        "table of 100 requests",
-        LOG,
-        &[
-            ("op.id > (lastId[client] ?? 0)", "!lastId.seen?.includes(client + op.id)"),
-            (
-                "lastId[client] = op.id;",
-                "lastId[client] = op.id; lastId.seen = [...lastId.seen ?? [], client + op.id].slice(-100);",
-            ),
-        ],
-    ),
-    (
-        "table of 64 requests",
-        LOCK,
-        &[
-            ("op.id > (lastId[client] ?? 0)", "!lastId.seen?.includes(client + op.id)"),
-            (
-                "lastId[client] = op.id;",
-                "lastId[client] = op.id; lastId.seen = [...lastId.seen ?? [], client + op.id].slice(-64);",
-            ),
-        ],
-    ),
+    ("table of 100 requests", LOG, &[LOOKS_IN_TABLE, KEEPS_TABLE, ("TABLE_SIZE", "100")]),
+    ("table of 64 requests", LOCK, &[LOOKS_IN_TABLE, KEEPS_TABLE, ("TABLE_SIZE", "64")]),
     ("restart reads ten segments", JOURNAL, &[("let i = 0; ", "let i = 0; i < 10 && ")]),
     (
         "read rounds as strings from 100",
@@ -262,17 +236,7 @@ const LONG_RUN_BUGS: &[Variant] = &[
         )],
     ),
     ("IDs wrap at 256", STORE, &[("lastId[client] = op.id", "lastId[client] = op.id % 256")]),
-    (
-        "table of 1000 requests",
-        STORE,
-        &[
-            ("op.id > (lastId[client] ?? 0)", "!lastId.seen?.includes(client + op.id)"),
-            (
-                "lastId[client] = op.id;",
-                "lastId[client] = op.id; lastId.seen = [...lastId.seen ?? [], client + op.id].slice(-1000);",
-            ),
-        ],
-    ),
+    ("table of 1000 requests", STORE, &[LOOKS_IN_TABLE, KEEPS_TABLE, ("TABLE_SIZE", "1000")]),
     (
         "ballots collide from round 100",
         PAXOS,

@@ -2,13 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use quorum_common::{
-    faults::fires,
-    property::{self, always},
-};
+use quorum_common::property::{self, always};
 use quorum_kernel::{
-    Endurance, Fault, FaultModel, LastingFault, Limit, Mutant, NodeId, Property, SearchPlan, Shared, Spec, TraceEvent,
-    World, text,
+    Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Mutant, NodeId, Property, SearchPlan, Shared, Spec,
+    TraceEvent, World, text,
 };
 
 use super::{Config, Context, Message, Service, ServiceMesh, State, Timer};
@@ -96,14 +93,15 @@ fn check_work(ghost: &mut Shared<Ghost>, _: &World<ServiceMesh>, happened: &Even
 pub const SEARCH: SearchPlan = SearchPlan {
     options: &[("load", 0), ("attempts", 2), ("retries", 0)],
     requests: &["c1 visit"],
-    budget: fires(5).with(Fault::Crash, 1),
+    budget: Budget::NONE.with(Fault::Fire, 5).with(Fault::Crash, 1),
     within_steps: false,
     ..SearchPlan::NEW
 };
 
-pub const DUPLICATE: SearchPlan = SearchPlan { budget: fires(2).with(Fault::Duplicate, 1), ..SEARCH };
+pub const DUPLICATE: SearchPlan =
+    SearchPlan { budget: Budget::NONE.with(Fault::Fire, 2).with(Fault::Duplicate, 1), ..SEARCH };
 
-const TIMERS: SearchPlan = SearchPlan { budget: fires(5), ..SEARCH };
+const TIMERS: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Fire, 5), ..SEARCH };
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // Site Reliability Engineering, chapter 22, "Retries".

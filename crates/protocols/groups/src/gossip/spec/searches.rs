@@ -4,8 +4,7 @@ use quorum_common::faults::fires;
 use quorum_kernel::{Bounds, Fault, SearchPlan, Timing};
 
 const fn plan(servers: u8, timers: u8, property: &'static str) -> SearchPlan {
-    let budget = fires(timers);
-    SearchPlan { servers, budget, within_steps: false, property: Some(property), ..SearchPlan::NEW }
+    SearchPlan { servers, budget: fires(timers), within_steps: false, property: Some(property), ..SearchPlan::NEW }
 }
 
 /// Timers expire at any moment, and a member crashes. With such a short period, the cluster doesn't promise to avoid
