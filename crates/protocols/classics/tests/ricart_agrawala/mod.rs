@@ -1,38 +1,26 @@
 //! Tests of Ricart and Agrawala's lock: its published costs, the order of entries, and what crashes do.
 
-use quorum_classics::ricart_agrawala::{Lock, Message, RicartAgrawala};
+use quorum_classics::ricart_agrawala::{Message, RicartAgrawala};
 use quorum_kernel::{NodeId, TraceEvent};
 use quorum_testing::{
-    audit::{Audit, verbs},
     random::Random,
-    scripted::{self, StandardFormat, golden},
+    scripted::{self, StandardFormat},
     timed::{self, scenario},
 };
 
 type Cluster = timed::Cluster<RicartAgrawala>;
 type Harness = scripted::Harness<StandardFormat<RicartAgrawala>>;
 
-pub fn audit() -> Audit {
-    Audit { protocol: "ricart-agrawala", requests: verbs::<Lock>(), states: 80_758, ..Audit::default() }
-}
-
-#[test]
-fn scripts() {
-    golden::check_standard::<RicartAgrawala>("ricart_agrawala", 3, "");
-}
-
 /// Random nodes want the lock this often, at random times. Messages arrive out of order, but none is lost.
 fn busy_run(nodes: usize, entries: usize, seed: u64) -> Cluster {
     let mut scenario = scenario::<RicartAgrawala>(&format!("clients={nodes} hold=10 timeout=5000"), seed, 1_000);
     scenario.network.default.jitter_us = 30_000;
-    let mut cluster = Cluster::of(scenario);
-    cluster.happened = Some(Vec::new());
+    let mut cluster = Cluster::recording(scenario);
     let mut random = Random(seed);
     for _ in 0..entries {
         cluster.play(&format!("invoke c{} lock; {}", 1 + random.below(nodes), random.below(30)));
     }
-    cluster.play("3000");
-    cluster
+    cluster.after("3000")
 }
 
 /// Each entry's number and node, in the order of the entries.
@@ -81,8 +69,7 @@ fn a_free_lock_takes_a_round_trip_and_a_handover_takes_one_message() {
 
 #[test]
 fn one_idle_node_that_is_down_blocks_the_lock_until_it_restarts() {
-    let mut cluster = Cluster::with("clients=3");
-    cluster.play("crash c3; invoke c1 lock; 10000");
+    let mut cluster = Cluster::with("clients=3").after("crash c3; invoke c1 lock; 10000");
     assert!(entries(&cluster).is_empty() && cluster.holds(r#"{"waits": {"node": "c1"}}"#));
     cluster.play("restart c3; 600");
     assert_eq!(entries(&cluster), [(1, NodeId::client(1))]);

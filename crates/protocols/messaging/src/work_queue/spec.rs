@@ -1,9 +1,12 @@
-//! What the queue guarantees, its buggy variants, and the searches for them.
+//! What the queue guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_common::property::{self, always, of_state};
-use quorum_kernel::{Budget, Fault, Mode, Mutant, Property, SearchPlan, Shared, Spec, Text, TraceEvent, World, text};
+use quorum_kernel::{
+    Budget, Endurance, Fault, LastingFault, Limit, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec, Text,
+    TraceEvent, World, text,
+};
 use serde::Serialize;
 
 use super::{BROKER, Config, Job, LEDGER, Message, State, WorkQueue, Write};
@@ -162,7 +165,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.bugs.no_delivery_limit = true,
     ),
     Mutant::new("forgets-applied-ids", "applied-once", plan(ONE, 0, 3), |config| {
-        config.bugs.forgets_applied_ids = true
+        config.bugs.forgets_applied_ids = true;
     }),
     Mutant::new("acks-first", "no-lost-jobs", plan(ONE, 1, 0), |config| config.bugs.acks_first = true),
     Mutant::new("confirms-before-disk", "no-lost-jobs", SearchPlan { start: "", ..plan(ONE, 1, 0) }, |config| {
@@ -171,7 +174,31 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("accepts-old-generation", "only-owner-commits", plan(ONE, 0, 2), |config| {
         (config.is_group, config.bugs.accepts_old_generation) = (true, true);
     }),
-    Mutant::new("remembers-last-id", "applied-once", TWO_JOBS, |config| {
-        config.bugs.remembers_last_id = true;
-    }),
+    Mutant::new("remembers-last-id", "applied-once", TWO_JOBS, |config| config.bugs.remembers_last_id = true),
 ];
+
+pub const ENDURANCE: Endurance<WorkQueue> = Endurance {
+    requests: &["publish a", "publish b"],
+    limits: &[
+        Limit { id: "work-queue-limit-single-nodes", covers: affects_single_node },
+        Limit { id: "work-queue-limit-last-consumer", covers: stops_last_consumer },
+        Limit { id: "work-queue-limit-rebalances", covers: keeps_rebalancing },
+    ],
+    latency_ms: Some(25),
+    ..Endurance::NEW
+};
+
+fn affects_single_node(_: &Config, fault: LastingFault) -> bool {
+    matches!(fault.unreachable(), Some(BROKER | LEDGER))
+        || matches!(fault, LastingFault::NewDisk(BROKER | LEDGER))
+        || fault.cuts(NodeId::is_client, |_| true)
+}
+
+fn stops_last_consumer(config: &Config, fault: LastingFault) -> bool {
+    config.members.servers == 3 && (fault.unreachable().is_some() || matches!(fault, LastingFault::Cut { .. }))
+}
+
+/// The consumer can still subscribe, and each answer closes its connection.
+fn keeps_rebalancing(config: &Config, fault: LastingFault) -> bool {
+    config.is_group && matches!(fault, LastingFault::Deaf(_) | LastingFault::Cut { from: BROKER, both: false, .. })
+}

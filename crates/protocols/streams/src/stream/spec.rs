@@ -1,11 +1,17 @@
-//! What the stream processor guarantees, its buggy variants, and the searches for them.
+//! What the stream processor guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::collections::BTreeSet;
 
-use quorum_common::property::{self, always, of_state};
-use quorum_kernel::{Budget, Fault, Mode, Mutant, Property, SearchPlan, Shared, Spec, TraceEvent, World, text};
+use quorum_common::{
+    faults::targeted,
+    property::{self, always, of_state},
+};
+use quorum_kernel::{
+    Budget, Endurance, Fault, LastingFault, Limit, Mode, Mutant, Property, SearchPlan, Shared, Spec, TraceEvent, World,
+    text,
+};
 
-use super::{COUNTER, Config, Message, Record, SINK, Stream, Write};
+use super::{COORDINATOR, COUNTER, Config, Message, Record, SINK, Stream, Write};
 
 /// The orders that the counter has processed, and whether it has processed one of them again.
 type Ghost = property::Ghost<(BTreeSet<Record>, bool)>;
@@ -106,18 +112,29 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("skips-alignment", "counted-once", SearchPlan { clients: 2, ..plan(&["c1 order"], 0, 1) }, |config| {
         config.aligns = false;
     }),
-    Mutant::new(
-        "commits-only-notified",
-        "all-output",
-        SearchPlan { property: Some("all-output"), ..plan(&["c1 order"], 0, 2) },
-        |config| config.commits_earlier_ones = false,
-    ),
+    targeted("commits-only-notified", "all-output", plan(&["c1 order"], 0, 2), |config| {
+        config.commits_earlier_ones = false;
+    }),
     Mutant::new("no-transactions", "output-once", plan(&["c1 order"], 1, 1), |config| config.uses_transactions = false),
     // Flink's pull request 4910: Kafka aborts a transaction that isn't committed in time, although its checkpoint is complete.
-    Mutant::new(
-        "transactions-expire",
-        "all-output",
-        SearchPlan { property: Some("all-output"), ..plan(&["c1 order"], 0, 2) },
-        |config| config.transactions_expire = true,
-    ),
+    targeted("transactions-expire", "all-output", plan(&["c1 order"], 0, 2), |config| {
+        config.transactions_expire = true;
+    }),
 ];
+
+pub const ENDURANCE: Endurance<Stream> = Endurance {
+    requests: &["order"],
+    limits: &[
+        Limit { id: "stream-limit-standby", covers: |_, fault| stops_task(fault) },
+        Limit {
+            id: "stream-limit-disk",
+            covers: |_, fault| matches!(fault, LastingFault::NewDisk(COORDINATOR | SINK)),
+        },
+    ],
+    latency_ms: Some(100),
+    ..Endurance::NEW
+};
+
+fn stops_task(fault: LastingFault) -> bool {
+    fault.unreachable().is_some() || fault.cuts(|id| id == COORDINATOR || id == COUNTER, |_| true)
+}

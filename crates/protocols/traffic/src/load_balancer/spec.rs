@@ -1,16 +1,19 @@
-//! What the load balancer guarantees, its buggy variants, and the searches.
+//! What the load balancer guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_common::property::{self, always, of_state};
+use quorum_common::{
+    faults::{ONE_WIPE, fires},
+    property::{self, always, of_state},
+};
 use quorum_kernel::{
-    Budget, Fault, FaultModel, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec, Status, Text, TraceEvent,
-    World, text,
+    Budget, Endurance, Fault, FaultModel, LastingFault, Limit, Mode, Mutant, NodeId, Property, SearchPlan, Shared,
+    Spec, Status, Text, TraceEvent, World, text,
 };
 use serde::Serialize;
 
 use super::{
-    BALANCER, Balancer, Config, LoadBalancer, Message, State, Timer, Worker, balancer::ERRORS_MAX, config::Policy,
+    BALANCER, Balancer, Config, LoadBalancer, Message, Policy, State, Timer, Worker, balancer::ERRORS_MAX,
     config::index_of,
 };
 use crate::users::{self, Call, Note, Site};
@@ -205,16 +208,24 @@ fn waiting(world: &World<LoadBalancer>) -> u32 {
 pub const SEARCH: SearchPlan = SearchPlan {
     options: &[("load", 0), ("backoff", 0)],
     requests: &["c1 job"],
-    budget: Budget::NONE.with(Fault::Fire, 3).with(Fault::Crash, 1),
+    budget: fires(3).with(Fault::Crash, 1),
     within_steps: false,
     ..SearchPlan::NEW
 };
 
 /// A client loses its disk while an answer is on its way, and then uses the same ID again.
-pub const WIPE: SearchPlan =
-    SearchPlan { start: "invoke c1 job; settle; fire n2 work", budget: Budget::NONE.with(Fault::Wipe, 1), ..SEARCH };
+pub const WIPE: SearchPlan = SearchPlan { start: "invoke c1 job; settle; fire n2 work", budget: ONE_WIPE, ..SEARCH };
 
-const TIMERS: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Fire, 4), ..SEARCH };
+const TIMERS: SearchPlan = SearchPlan { budget: fires(4), ..SEARCH };
+
+/// One worker is busy, and the other one fails each job at once.
+const BROKEN_WORKER: SearchPlan = SearchPlan {
+    options: &[("load", 0), ("backoff", 0), ("policy", 3)],
+    start: "invoke c1 slow-job; invoke c1 break n3; settle",
+    requests: &["c1 job", "c1 job"],
+    budget: Budget::NONE,
+    ..SEARCH
+};
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // After DynamoDB's outage of September 20, 2015.
@@ -223,22 +234,11 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("ejects-everyone", "keeps-routing", TIMERS, |config| config.has_panic_threshold = false),
     Mutant::new("leaks-count", "counts-match", TIMERS, |config| config.counts_timeouts = false),
     // Google's Site Reliability Engineering, chapter 20, "Least-Loaded Round Robin".
-    Mutant::new(
-        "errors-look-idle",
-        "avoids-failing",
-        SearchPlan {
-            options: &[("load", 0), ("backoff", 0), ("policy", 3)],
-            start: "invoke c1 slow-job; invoke c1 break n3; settle",
-            requests: &["c1 job", "c1 job"],
-            budget: Budget::NONE,
-            ..SEARCH
-        },
-        |config| config.counts_errors = false,
-    ),
+    Mutant::new("errors-look-idle", "avoids-failing", BROKEN_WORKER, |config| config.counts_errors = false),
     Mutant::new(
         "serves-expired",
         "no-dead-work",
-        SearchPlan { servers: 2, requests: &["c1 job", "c1 job"], budget: Budget::NONE.with(Fault::Fire, 2), ..SEARCH },
+        SearchPlan { servers: 2, requests: &["c1 job", "c1 job"], budget: fires(2), ..SEARCH },
         |config| (config.has_deadlines, config.serves_expired) = (true, true),
     ),
     Mutant::new("accepts-late-probes", "keeps-routing", TIMERS, |config| {
@@ -247,13 +247,38 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new(
         "errors-look-busy",
         "avoids-failing",
-        SearchPlan {
-            options: &[("load", 0), ("backoff", 0), ("policy", 3)],
-            start: "invoke c1 slow-job; invoke c1 break n3; settle",
-            requests: &["c1 job", "c1 job", "c1 job", "c1 job", "c1 job"],
-            budget: Budget::NONE,
-            ..SEARCH
-        },
+        SearchPlan { requests: &["c1 job"; 5], ..BROKEN_WORKER },
         |config| (config.counts_errors, config.errors_look_busy) = (false, true),
     ),
 ];
+
+/// The longest that a message takes on the default network.
+const USUAL_LATENCY_MS: u32 = 20;
+
+pub const ENDURANCE: Endurance<LoadBalancer> = Endurance {
+    requests: &["job", "job", "job"],
+    limits: &[
+        Limit { id: "load-balancer-limit-by-hand", covers: |config, _| config.policy == Policy::ByHand },
+        Limit { id: "load-balancer-limit-balancer", covers: affects_balancer },
+        Limit { id: "load-balancer-limit-capacity", covers: overloads_workers },
+    ],
+    latency_ms: Some(40),
+    gives_up: Note::is_failure,
+    ..Endurance::NEW
+};
+
+fn affects_balancer(_: &Config, fault: LastingFault) -> bool {
+    fault.unreachable() == Some(BALANCER) || fault.cuts(NodeId::is_client, |id| id == BALANCER)
+}
+
+fn overloads_workers(config: &Config, fault: LastingFault) -> bool {
+    let (load, work) = (config.users.dials.load, config.work);
+    let loses_worker = fault.unreachable().is_some() || matches!(fault, LastingFault::Cut { .. });
+    let workers = config.workers().count() as u32 - u32::from(loses_worker);
+    if config.policy == Policy::SharedQueue {
+        // A worker gets its next job only after a round trip. With little time to spare, the queue fills, and its jobs time out.
+        let latency_ms = if let LastingFault::Slow(ms) = fault { ms } else { USUAL_LATENCY_MS };
+        return load * (work + 2 * latency_ms) >= 750 * workers;
+    }
+    loses_worker && load * work >= 1_000 * workers
+}

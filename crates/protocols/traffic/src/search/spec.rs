@@ -1,16 +1,20 @@
-//! What the search guarantees, its buggy variants, and the searches for them.
+//! What the search guarantees, its buggy variants, the searches, and the faults that it works through.
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use quorum_common::property::{self, always, notes, of_state};
+use quorum_common::{
+    faults::{ONE_WIPE, crashes, fires},
+    property::{self, always, notes, of_state},
+};
 use quorum_kernel::{
-    Budget, Fault, FaultModel, Method, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec, Status, Text,
-    TraceEvent, World, text,
+    Endurance, Fault, FaultModel, LastingFault, Limit, Method, Mode, Mutant, NodeId, Property, SearchPlan, Shared,
+    Spec, Status, Text, TraceEvent, World, text,
 };
 use serde::Serialize;
 
 use super::{
     COORDINATOR, Config, Goal, Message, Page, Query, Search, State,
+    config::shard_of,
     corpus::{self, Hit},
     reference::Reference,
 };
@@ -160,25 +164,21 @@ const CALM: SearchPlan = SearchPlan {
     ..SearchPlan::NEW
 };
 
-const TIMER: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Fire, 1), ..CALM };
+const TIMER: SearchPlan = SearchPlan { budget: fires(1), ..CALM };
 
 /// Two nodes crash, and two timers expire.
-pub const SEARCH: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Crash, 2).with(Fault::Fire, 2), ..CALM };
+pub const SEARCH: SearchPlan = SearchPlan { budget: crashes(2).with(Fault::Fire, 2), ..CALM };
 
 /// A client loses its disk, and uses an ID again for another word.
-pub const WIPE: SearchPlan = SearchPlan {
-    servers: 3,
-    requests: &["c1 find peanut", "c1 find cheese"],
-    budget: Budget::NONE.with(Fault::Wipe, 1),
-    ..CALM
-};
+pub const WIPE: SearchPlan =
+    SearchPlan { servers: 3, requests: &["c1 find peanut", "c1 find cheese"], budget: ONE_WIPE, ..CALM };
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // Elasticsearch's pull request 45739, 2019.
     Mutant::new(
         "ignores-unavailable",
         "complete-or-error",
-        SearchPlan { servers: 3, budget: Budget::NONE.with(Fault::Crash, 2), ..CALM },
+        SearchPlan { servers: 3, budget: crashes(2), ..CALM },
         |config| config.bugs.ignores_unavailable = true,
     ),
     // What a client sees if it only reads the HTTP status, as in Elasticsearch's issue 18978.
@@ -195,9 +195,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         "local-statistics",
         "honest-answer",
         SearchPlan { servers: 6, requests: &["c1 search cheese rice"], ..CALM },
-        |config| {
-            config.bugs.local_statistics = true;
-        },
+        |config| config.bugs.local_statistics = true,
     ),
     Mutant::new(
         "no-deadline",
@@ -206,3 +204,17 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.bugs.no_deadline = true,
     ),
 ];
+
+pub const ENDURANCE: Endurance<Search> = Endurance {
+    requests: &["find tomato", "more tomato", "search cheese rice"],
+    limits: &[Limit { id: "search-limit-coordinator", covers: affects_single_node }],
+    latency_ms: Some(25),
+    gives_up: Note::is_failure,
+    ..Endurance::NEW
+};
+
+fn affects_single_node(config: &Config, fault: LastingFault) -> bool {
+    let has_no_twin = |id: NodeId| !id.is_client() && id != COORDINATOR && config.copies(shard_of(id)).len() == 1;
+    fault.unreachable().is_some_and(|id| id == COORDINATOR || has_no_twin(id))
+        || fault.cuts(|id| id.is_client() || has_no_twin(id), |id| id == COORDINATOR)
+}
