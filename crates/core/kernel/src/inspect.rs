@@ -19,7 +19,7 @@ pub use arrangement::{Arrangement, KeyOwner, NodeRow};
 pub use chart::{Chart, ChartBar, ChartInfo};
 pub use fields::{fields, newest};
 pub use lanes::{Board, BoardRow, Cell, LaneOwners, LanesInfo, Stroke, StrokeKind, view_about, view_title};
-pub use load::{Dial, Load, QUEUE_SHOWN, Queue, QueueItem, Sample};
+pub use load::{Dial, Load, Sample};
 pub use picture::{
     Capacity, Cargo, ClockRow, Clocks, Count, Database, Flow, Item, ItemState, Job, Picture, PictureInfo,
     PictureSource, SHELF_MAX, Shelf, Stamp, Station, Table, Voter,

@@ -1,7 +1,10 @@
 //! The balancer's rules, and the retry storm.
 
-use quorum_kernel::{Inspect, NodeId};
-use quorum_traffic::load_balancer::{BALANCER, LoadBalancer};
+use quorum_kernel::{
+    Inspect, NodeId,
+    inspect::{Job, Picture, PictureSource},
+};
+use quorum_traffic::load_balancer::{BALANCER, LoadBalancer, State};
 
 use crate::harness::{HasUsers, scenario};
 
@@ -66,10 +69,15 @@ fn a_full_queue_rejects_jobs_and_the_stage_shows_wasted_ones() {
     for (policy, owner) in [(1, 2), (5, 1)] {
         let mut cluster = Cluster::with(&format!("2 policy={policy} load=0 lengths=0 queue=2 retries=0 probe=0"));
         cluster.play(&["invoke c1 job"; 5].join(";")).play("10; invoke c1 cancel; invoke c1 cancel");
-        let queue = (LoadBalancer::LOAD.expect("it has load").queue)(cluster.run.world(), NodeId::server(owner));
-        let queue = queue.expect("it has a queue");
-        let wasted: Vec<bool> = queue.items.iter().map(|item| item.is_wasted).collect();
-        assert_eq!((queue.lost, &wasted[wasted.len() - 2..]), (2, &[true, false][..]));
+        let (world, owner) = (cluster.run.world(), NodeId::server(owner));
+        let rejected = match world.node(owner).state {
+            Some(State::Balancer(balancer)) => balancer.rejected,
+            Some(State::Worker(worker)) => worker.queue.rejected,
+            _ => 0,
+        };
+        let source = PictureSource { world, now: 0, notes: &[], clock: &|_| 0, timers: &[] };
+        let Picture::Flow(flow) = (LoadBalancer::PICTURE.expect("it has one").draw)(&source) else { panic!("no flow") };
+        assert!(rejected == 2 && flow.stations[0].jobs.ends_with(&[Job::Wasted, Job::First]), "{flow:?}");
         assert_eq!(cluster.play("200").score(), (1, 4));
     }
 }

@@ -2,25 +2,21 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{NodeId, Protocol, Text, World};
+use crate::{Protocol, Text, World};
 
 /// Describes a protocol whose requests keep arriving, whether or not they're answered.
 #[derive(Debug)]
 pub struct Load<P: Protocol> {
-    /// Whether a timer belongs to one request. A run forgets such a timer once it's over, and only queues show it. It has
+    /// Whether a timer belongs to one request. A run forgets such a timer once it's over. It has
     /// to be set for an exact time, not for a range.
     pub is_one_off: fn(&P::Timer) -> bool,
     /// What a note adds to the charts.
     pub sample: fn(&P::Note) -> Option<Sample>,
     /// How many jobs wait in a node's queue.
     pub waiting: fn(&P::State) -> u32,
-    /// The queue that the stage draws at a node.
-    pub queue: QueueAt<P>,
     /// What people can turn right now.
     pub dials: fn(&World<P>) -> Vec<Dial>,
 }
-
-type QueueAt<P> = fn(&World<P>, NodeId) -> Option<Queue<<P as Protocol>::Timer>>;
 
 /// One measurement for the charts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,29 +27,6 @@ pub enum Sample {
     Served(u32),
     /// This many jobs are now waiting in all queues together.
     Waiting(u32),
-}
-
-/// The jobs at a server, or the users that wait for an answer. `T` is a timer, or its times.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Queue<T> {
-    /// The first items, oldest first. [`QUEUE_SHOWN`] are enough.
-    pub items: Vec<QueueItem<T>>,
-    /// The number of all items.
-    pub length: u32,
-    /// How many jobs didn't fit, or how many users gave up.
-    pub lost: u32,
-}
-
-/// The most items of a queue that the stage draws.
-pub const QUEUE_SHOWN: usize = 10;
-
-/// A job or a user in a [`Queue`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct QueueItem<T> {
-    /// The item shrinks as this timer runs.
-    pub timer: Option<T>,
-    /// Whether it's a job whose user no longer waits for it.
-    pub is_wasted: bool,
 }
 
 /// A number that people can change during a run. Each change is a client's request.

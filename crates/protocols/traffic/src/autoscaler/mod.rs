@@ -31,7 +31,7 @@ mod worker;
 use std::collections::BTreeSet;
 
 use quorum_common::session::is_zero;
-use quorum_kernel::{Effects, Input, Kinds, LabelText, Members, NodeId, Protocol, World, inspect};
+use quorum_kernel::{Effects, Input, Kinds, LabelText, Members, NodeId, Protocol};
 use serde::Serialize;
 
 pub use config::{CONTROLLER, Config};
@@ -200,10 +200,5 @@ impl Site for Autoscaler {
 
     fn waiting(state: &State) -> u32 {
         if let State::Worker(worker) = state { worker.queue.waiting() } else { 0 }
-    }
-
-    fn jobs(world: &World<Self>, state: &State) -> Option<inspect::Queue<Timer>> {
-        let State::Worker(worker) = state else { return None };
-        Some(users::view::jobs(world, &worker.queue, Timer::Work, |call| *call))
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use quorum_kernel::{Effects, Input, NodeId, World, inspect::Queue, text};
+use quorum_kernel::{Effects, Input, NodeId, text};
 use serde::Serialize;
 
 use super::{CACHE, Cache, Config, DATABASE, Message, Request, Row, State, Timer, Token, Word, config};
@@ -212,10 +212,5 @@ impl Site for Cache {
 
     fn waiting(state: &State) -> u32 {
         if let State::Database(database) = state { database.queue.waiting() } else { 0 }
-    }
-
-    fn jobs(world: &World<Self>, state: &State) -> Option<Queue<Timer>> {
-        let State::Database(database) = state else { return None };
-        Some(users::view::jobs(world, &database.queue, Timer::Work, |query| query.call))
     }
 }

@@ -28,7 +28,7 @@ mod spec;
 mod view;
 mod worker;
 
-use quorum_kernel::{Effects, Input, Kinds, LabelText, Members, NodeId, Protocol, World, inspect, text};
+use quorum_kernel::{Effects, Input, Kinds, LabelText, Members, NodeId, Protocol, text};
 use serde::Serialize;
 
 pub use balancer::Balancer;
@@ -245,9 +245,5 @@ impl Site for LoadBalancer {
             State::Worker(worker) => worker.queue.waiting(),
             State::Users(_) => 0,
         }
-    }
-
-    fn jobs(world: &World<Self>, state: &State) -> Option<inspect::Queue<Timer>> {
-        view::jobs(world, state)
     }
 }

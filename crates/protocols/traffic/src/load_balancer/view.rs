@@ -5,16 +5,11 @@ use core::ops::RangeInclusive;
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     Rule, SearchPlan, Setting, Text, World,
-    inspect::{
-        Arrangement, Cargo, Face, Icon, Load, Picture, PictureInfo, PictureSource, QUEUE_SHOWN, Queue, QueueItem,
-        Station, Tone,
-    },
+    inspect::{Arrangement, Cargo, Face, Icon, Load, Picture, PictureInfo, PictureSource, Station, Tone},
     text,
 };
 
-use super::{
-    BALANCER, Balancer, Config, Job, LoadBalancer, Policy, Request, State, Timer, Worker, config, spec, unrouted,
-};
+use super::{BALANCER, Balancer, Config, LoadBalancer, Policy, Request, State, Timer, Worker, config, spec, unrouted};
 use crate::users::{
     self, Disk, Note, Site,
     picture::{flow, job},
@@ -212,16 +207,4 @@ fn balancer_face(config: &Config, balancer: &Balancer) -> Face {
         _ => (Tone::Refuse, text!("load-balancer-healthy", healthy, all)),
     };
     Face { icon: Icon::Leader, tone, caption, badge: None }
-}
-
-pub fn jobs(world: &World<LoadBalancer>, state: &State) -> Option<Queue<Timer>> {
-    match state {
-        State::Worker(Worker { queue, .. }) => Some(shared::jobs(world, queue, Timer::Work, |call| *call)),
-        State::Balancer(balancer) if world.config().policy == Policy::SharedQueue => {
-            let item = |job: &Job| QueueItem { timer: None, is_wasted: shared::is_wasted(world, job.call) };
-            let items = balancer.shared_queue.iter().take(QUEUE_SHOWN).map(item).collect();
-            Some(Queue { items, length: balancer.waiting(), lost: balancer.rejected })
-        }
-        State::Balancer(_) | State::Users(_) => None,
-    }
 }

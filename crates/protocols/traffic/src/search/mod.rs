@@ -37,7 +37,7 @@ mod view;
 use std::{collections::BTreeMap, sync::Arc};
 
 use quorum_common::session::is_zero;
-use quorum_kernel::{Channel, Effects, Input, Kinds, LabelText, Members, NodeId, Protocol, World, inspect::Queue};
+use quorum_kernel::{Channel, Effects, Input, Kinds, LabelText, Members, NodeId, Protocol};
 use serde::Serialize;
 
 pub use config::{COORDINATOR, Config};
@@ -345,9 +345,5 @@ impl Site for Search {
 
     fn waiting(state: &State) -> u32 {
         if let State::Shard(shard) = state { shard.queue.waiting() } else { 0 }
-    }
-
-    fn jobs(world: &World<Self>, state: &State) -> Option<Queue<Timer>> {
-        if let State::Shard(shard) = state { Some(view::jobs(world, shard)) } else { None }
     }
 }

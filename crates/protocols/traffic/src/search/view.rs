@@ -5,9 +5,7 @@ use core::ops::RangeInclusive;
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     Rule, SearchPlan, Setting, Text, World,
-    inspect::{
-        Arrangement, Board, BoardRow, Cell, Face, Icon, Load, NodeRow, PictureInfo, QUEUE_SHOWN, Queue, QueueItem, Tone,
-    },
+    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Load, NodeRow, PictureInfo, Tone},
     text,
 };
 
@@ -17,7 +15,7 @@ use super::{
     spec,
 };
 use crate::users::{
-    self, Call, Note, Site, Users,
+    self, Note, Site, Users,
     predicate::predicates,
     view::{self as shared, SOURCE, group},
 };
@@ -202,17 +200,4 @@ fn results(page: &Page) -> Vec<Text> {
         .iter()
         .map(|(word, count)| text!("search-top-word", word = &**word, count, most = count + page.error));
     page.hits.iter().map(hit).chain(words).collect()
-}
-
-/// A copy's queue, after the queries whose answers are slow.
-pub fn jobs(world: &World<Search>, shard: &Shard) -> Queue<Timer> {
-    let queue = shared::jobs(world, &shard.queue, Timer::Work, |(call, _)| *call);
-    let stalled =
-        |call: &Call| QueueItem { timer: Some(Timer::Stall(*call)), is_wasted: shared::is_wasted(world, *call) };
-    let items = shard.stalled.keys().map(stalled).chain(queue.items).take(QUEUE_SHOWN).collect();
-    Queue {
-        items,
-        length: queue.length.saturating_add(u32::try_from(shard.stalled.len()).unwrap_or(u32::MAX)),
-        ..queue
-    }
 }

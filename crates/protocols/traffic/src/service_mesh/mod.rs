@@ -26,7 +26,7 @@ mod spec;
 mod trace;
 mod view;
 
-use quorum_kernel::{Effects, Input, Kinds, LabelText, Members, NodeId, Protocol, World, inspect, text};
+use quorum_kernel::{Effects, Input, Kinds, LabelText, Members, NodeId, Protocol, text};
 use serde::Serialize;
 
 pub use config::{Config, FRONT};
@@ -203,10 +203,5 @@ impl Site for ServiceMesh {
 
     fn waiting(state: &State) -> u32 {
         if let State::Service(service) = state { service.queue.waiting() } else { 0 }
-    }
-
-    fn jobs(world: &World<Self>, state: &State) -> Option<inspect::Queue<Timer>> {
-        let State::Service(service) = state else { return None };
-        Some(users::view::jobs(world, &service.queue, Timer::Work, |span| span.call))
     }
 }

@@ -19,7 +19,7 @@ mod visits;
 use std::collections::{BTreeMap, VecDeque};
 
 use quorum_common::session::is_zero;
-use quorum_kernel::{Effects, Inspect, LabelText, NodeId, Text, Value, World, inspect::Queue};
+use quorum_kernel::{Effects, Inspect, LabelText, NodeId, Text, Value, World};
 use serde::Serialize;
 
 pub use call::Call;
@@ -48,9 +48,6 @@ pub trait Site: Inspect<Reply = (), Note = Note> {
 
     /// How many jobs wait at a server.
     fn waiting(state: &Self::State) -> u32;
-
-    /// A server's queue, for the stage.
-    fn jobs(world: &World<Self>, state: &Self::State) -> Option<Queue<Self::Timer>>;
 }
 
 /// A client's memory.

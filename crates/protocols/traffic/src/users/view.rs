@@ -4,18 +4,18 @@ use quorum_common::queue;
 pub use quorum_common::view::group;
 use quorum_kernel::{
     NodeId, NodeRef, Text, World,
-    inspect::{Dial, Face, Icon, Load, QUEUE_SHOWN, Queue, QueueItem, Sample, Tone},
+    inspect::{Dial, Face, Icon, Load, Sample, Tone},
     text,
 };
 
-use super::{Call, Control, Knob, Note, Site, Timer, Users, at, breaker::Breaker};
+use super::{Call, Control, Knob, Note, Site, Users, at, breaker::Breaker};
 
 /// The client whose users arrive by themselves.
 pub const SOURCE: NodeId = NodeId::client(1);
 
 /// Describes a protocol's load.
 pub const fn load<P: Site>(is_one_off: fn(&P::Timer) -> bool) -> Option<Load<P>> {
-    Some(Load { is_one_off, sample, waiting: P::waiting, queue: queue_at, dials })
+    Some(Load { is_one_off, sample, waiting: P::waiting, dials })
 }
 
 fn sample(note: &Note) -> Option<Sample> {
@@ -26,29 +26,9 @@ fn sample(note: &Note) -> Option<Sample> {
     }
 }
 
-fn queue_at<P: Site>(world: &World<P>, id: NodeId) -> Option<Queue<P::Timer>> {
-    let state = world.node(id).state?;
-    let Some(Users { open, score, .. }) = P::users(state) else { return P::jobs(world, state) };
-    let user = |number: &u32| QueueItem { timer: Some(P::TIMER(Timer::Timeout(*number))), is_wasted: false };
-    let length = u32::try_from(open.len()).unwrap_or(u32::MAX);
-    Some(Queue { items: open.keys().take(QUEUE_SHOWN).map(user).collect(), length, lost: score.gave_up })
-}
-
 /// Whether nobody waits for an attempt's answer. Servers can't know that, but the stage shows it.
 pub fn is_wasted<P: Site>(world: &World<P>, call: Call) -> bool {
     at(world, call.client).is_none_or(|users| !users.awaits(call))
-}
-
-/// A server's queue. `work` is the timer for its first job.
-pub fn jobs<P: Site, J>(
-    world: &World<P>,
-    queue: &queue::Queue<J>,
-    work: P::Timer,
-    call_of: impl Fn(&J) -> Call,
-) -> Queue<P::Timer> {
-    let mut work = Some(work);
-    let item = |job| QueueItem { timer: work.take(), is_wasted: is_wasted(world, call_of(job)) };
-    Queue { items: queue.iter().take(QUEUE_SHOWN).map(item).collect(), length: queue.len(), lost: queue.rejected }
 }
 
 impl Knob {
