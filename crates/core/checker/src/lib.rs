@@ -37,7 +37,6 @@ mod sweep_job;
 mod table;
 mod threads;
 mod timer_order;
-pub mod transactions;
 
 pub use outcome::{Limit, Limits, Outcome, Violation};
 pub use searcher::{CompiledProtocol, Searcher};

@@ -46,15 +46,37 @@ impl Anomaly {
         let steps = match self {
             Self::Read(read) => read.explain(history),
             Self::Cycle { edges, is_assumed, .. } => {
-                let rest = edges.len().checked_sub(EDGES_SHOWN + 1).map(|more| text!("dependency-more", n = more + 1));
-                let steps = edges.iter().take(EDGES_SHOWN).map(|edge| edge.explain(history)).chain(rest);
-                let steps = steps.reduce(|earlier, later| text!("dependency-and", earlier, later));
-                let steps = steps.expect("a cycle has edges");
+                let steps = chain(edges, &|edge| edge.explain(history));
                 if *is_assumed { text!("anomaly-assumed", steps) } else { steps }
             }
         };
         text!("anomaly", kind = self.kind().text(), steps)
     }
+
+    /// The same for learners, without codes and values. `name` names the transaction with an index.
+    pub fn summarize(&self, history: &History, name: &dyn Fn(usize) -> Text) -> Text {
+        let key = |value| &**history.key_name(history.key_of(value));
+        let step = |&Edge { from, to, dependency }: &Edge| {
+            let (first, second) = (name(from), name(to));
+            match dependency {
+                Dependency::RealTime => text!("dependency-real-time", first, second),
+                Dependency::WriteWrite(value, _) => text!("dependency-write-write", first, second, key = key(value)),
+                Dependency::WriteRead(value) => text!("dependency-write-read", first, second, key = key(value)),
+                Dependency::ReadWrite(value, _) => text!("dependency-read-write", first, second, key = key(value)),
+            }
+        };
+        let steps = match self {
+            Self::Read(bad) => text!("dependency-bad-read", second = name(bad.read.0), key = key(bad.value)),
+            Self::Cycle { edges, .. } => chain(edges, &step),
+        };
+        text!("anomaly", kind = Text::new(format!("anomaly-{}", self.kind().names().0)), steps)
+    }
+}
+
+fn chain(edges: &[Edge], words: &dyn Fn(&Edge) -> Text) -> Text {
+    let rest = edges.len().checked_sub(EDGES_SHOWN + 1).map(|more| text!("dependency-more", n = more + 1));
+    let steps = edges.iter().take(EDGES_SHOWN).map(words).chain(rest);
+    steps.reduce(|earlier, later| text!("dependency-and", earlier, later)).expect("a cycle has edges")
 }
 
 impl BadRead {

@@ -2,8 +2,6 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use crate::Ending;
-
 /// A key of a [`History`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Key(u32);
@@ -32,6 +30,21 @@ pub enum Step {
     /// Appends to a list, or replaces a register's value.
     Write(Key, Value),
 }
+
+/// How a transaction ended, as far as its client knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ending {
+    /// It committed, and the client learned that at this time.
+    Committed(u64),
+    /// It had no effect.
+    Aborted,
+    /// It can commit at any later time, or never.
+    Unknown,
+}
+
+/// Two transactions write the same value to a key. They can be the same one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RepeatedWrite(pub usize, pub usize);
 
 /// One transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -15,8 +15,7 @@ mod verdict;
 mod versions;
 
 pub use anomaly::{Anomaly, BadRead, Dependency, Edge, Kind};
-pub use history::{History, Key, Step, Transaction, Value};
-pub use quorum_checker::transactions::{Ending, RepeatedWrite};
+pub use history::{Ending, History, Key, RepeatedWrite, Step, Transaction, Value};
 pub use verdict::{Level, Verdict};
 
 use dependencies::Dependencies;

@@ -4,7 +4,6 @@
 mod consistency;
 mod eventually;
 mod linear;
-mod transactions;
 
 use quorum_checker::{Limits, Outcome, Space, StateSearch};
 use quorum_kernel::Spec;

@@ -1,4 +1,4 @@
-//! The verdicts on transactions, against brute force, the checker's own search, and a simulated database.
+//! The verdicts on transactions, against brute force, and a simulated database.
 
 mod brute_force;
 mod database;
@@ -77,44 +77,48 @@ fn small_histories_get_the_verdicts_of_brute_force() {
     assert!(kinds.len() >= 15 && strongest.iter().all(|count| *count > 50), "{kinds:?} {strongest:?}");
 }
 
-/// Blind writes with one reader each, in random transactions. Only guesses can order them.
-fn tangle(random: &mut Random) -> String {
+/// For each key, the writer and the reader of each of its two values. Only guesses can order such blind writes.
+type Tangle = Vec<[(usize, usize); 2]>;
+
+fn tangle(random: &mut Random) -> (Tangle, String) {
     let (count, keys) = (8 + random.below(10), 8 + random.below(20));
     let mut steps = vec![String::new(); 2 * count];
-    for (key, value) in (0..keys).flat_map(|key| [(key, 0), (key, 1)]) {
+    let mut access = |key: usize, value: usize| {
         let mut any = || (random.below(count / 2) * 2 + value + key) % count;
-        steps[any()] += &format!("[:w {key} {value}]");
-        steps[count + any()] += &format!("[:r {key} {value}]");
-    }
+        let (writer, reader) = (any(), count + any());
+        steps[writer] += &format!("[:w {key} {value}]");
+        steps[reader] += &format!("[:r {key} {value}]");
+        (writer, reader)
+    };
+    let tangle = Vec::from_iter((0..keys).map(|key| [access(key, 0), access(key, 1)]));
     let events =
         |kind| Vec::from_iter(steps.iter().enumerate().map(|(at, steps)| format!("{at} :{kind} :txn [{steps}]\n")));
-    [events("invoke"), events("ok")].concat().concat()
+    (tangle, [events("invoke"), events("ok")].concat().concat())
 }
 
-/// Whether `quorum-checker`, which has an algorithm of its own, finds a history without lists serializable.
-fn is_serializable_for_the_checker(history: &History) -> bool {
-    use quorum_checker::transactions::{self, Access, Transaction};
-    let name = |value: &quorum_isolation::Value| history.value_name(*value).clone();
-    let access = |step: &Step| match step {
-        Step::Read(key, values) => Access::Read(history.key_name(*key).clone(), values.last().map(name)),
-        Step::Write(key, value) => Access::Write(history.key_name(*key).clone(), name(value)),
+/// Tries both orders of each key's values. `later` has a bit for each transaction that has to follow the one at its index.
+fn has_order(keys: &[[(usize, usize); 2]], later: [u64; 64]) -> bool {
+    let put_before = |later: [u64; 64], (from, to): (usize, usize)| {
+        let followers = later[to] | 1 << to;
+        let grown =
+            |at: usize| if at == from || later[at] >> from & 1 == 1 { later[at] | followers } else { later[at] };
+        (followers >> from & 1 == 0).then(|| std::array::from_fn(grown))
     };
-    let converted = Vec::from_iter(history.transactions.iter().map(|transaction| Transaction {
-        call: transaction.position,
-        ending: transaction.ending,
-        accesses: transaction.steps.iter().map(access).collect(),
-    }));
-    let verdict = transactions::judge(&converted, transactions::Level::Serializable, u64::MAX);
-    matches!(verdict, Ok(transactions::Verdict::Allowed(_)))
+    let orders = |at: usize| {
+        let order =
+            |[old, new]: [(usize, usize); 2]| [old, (old.1, new.0), new].into_iter().try_fold(later, put_before);
+        Vec::from_iter([keys[at], [keys[at][1], keys[at][0]]].into_iter().filter_map(order))
+    };
+    let Some(at) = (0..keys.len()).min_by_key(|at| orders(*at).len()) else { return true };
+    orders(at).into_iter().any(|later| has_order(&[&keys[..at], &keys[at + 1..]].concat(), later))
 }
 
 #[test]
-fn histories_that_need_guesses_get_the_verdicts_of_the_checker() {
+fn histories_that_need_guesses_get_the_verdicts_of_trying_both_orders_of_each_key() {
     let mut counts = [0; 2];
     for seed in 0..2_000 {
-        let edn = tangle(&mut Random(seed));
-        let history = read(&edn);
-        let expected = is_serializable_for_the_checker(&history);
+        let (keys, edn) = tangle(&mut Random(seed));
+        let (history, expected) = (read(&edn), has_order(&keys, [0; 64]));
         assert_eq!(is_allowed(&history, Level::Serializable, &judge(&history)[1]), expected, "{edn}");
         counts[usize::from(expected)] += 1;
     }

@@ -1,20 +1,18 @@
 //! What Spanner guarantees, its buggy variants, the searches, and the faults that it works through. The properties don't
 //! look at timestamps. They give the clients' reads and writes to the history checker.
 
-use std::sync::Arc;
-
-use quorum_checker::transactions::{Access, Ending, Level, Transaction, Verdict, judge};
 use quorum_common::{
     faults::{fires, targeted},
     property::{self, always, of_state},
 };
+use quorum_isolation::{Ending, History, Level, Step, Transaction, Verdict, judge};
 use quorum_kernel::{
     Endurance, FaultModel, LastingFault, Limit, Mode, Mutant, NodeRef, Property, SearchPlan, Shared, Spec, Text,
     TraceEvent, World, text,
 };
 use serde::Serialize;
 
-use super::{Body, Config, Key, Message, Note, Request, Spanner, State, Tablet, TxId, Version};
+use super::{Body, Config, Key, Message, Note, Request, Spanner, State, Tablet, TxId};
 
 /// With more, the page would stall after each answer.
 const TRANSACTIONS_MAX: usize = 200;
@@ -25,9 +23,18 @@ pub struct Facts {
     /// The attempts that weren't aborted.
     attempts: Vec<(TxId, Request)>,
     #[serde(skip)]
-    history: Vec<Transaction>,
+    history: Vec<Attempt>,
     answers: u64,
     is_unchecked: bool,
+}
+
+/// What an attempt has done, and when. A version's name is its writer, because balances can repeat.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct Attempt {
+    call: u64,
+    end: Option<u64>,
+    reads: Vec<(Key, Option<TxId>)>,
+    writes: Vec<Key>,
 }
 
 type Ghost = property::Ghost<Facts>;
@@ -72,11 +79,6 @@ fn detail(ghost: &Ghost, _: &World<Spanner>) -> Text {
     if ghost.is_unchecked { text!("spanner-unchecked") } else { text!("spanner-has-order") }
 }
 
-/// A version's name is its writer, because balances can repeat.
-fn read(key: Key, version: Version) -> Access {
-    Access::Read(key.to_string().into(), version.writer.map(|tx| tx.to_string().into()))
-}
-
 fn fold(ghost: &mut Shared<Ghost>, happened: &[TraceEvent<Spanner>], level: Level) {
     for event in happened {
         let find = |tx: &TxId| ghost.attempts.iter().rposition(|(other, _)| other == tx);
@@ -87,7 +89,7 @@ fn fold(ghost: &mut Shared<Ghost>, happened: &[TraceEvent<Spanner>], level: Leve
                 ghost.is_unchecked = ghost.history.len() == TRANSACTIONS_MAX || find(tx).is_some();
                 let call = 2 * ghost.answers + 1;
                 ghost.attempts.push((*tx, *request));
-                ghost.history.push(Transaction { call, ending: Ending::Unknown, accesses: Vec::new() });
+                ghost.history.push(Attempt { call, ..Attempt::default() });
             }
             TraceEvent::Noted { node, note: Note::Ends { timestamp: None, .. } } => {
                 if let Some(at) = ghost.attempts.iter().rposition(|(tx, _)| tx.client == *node) {
@@ -97,21 +99,17 @@ fn fold(ghost: &mut Shared<Ghost>, happened: &[TraceEvent<Spanner>], level: Leve
             }
             TraceEvent::Sent { message: Message::Own(Body::Commit { tx, part }), .. } => {
                 let Some(at) = find(tx) else { continue };
-                let name: Arc<str> = tx.to_string().into();
-                let write = part.write.map(|_| Access::Write(part.key.to_string().into(), name));
-                for access in part.read.map(|version| read(part.key, version)).into_iter().chain(write) {
-                    if !ghost.history[at].accesses.contains(&access) {
-                        ghost.history[at].accesses.push(access);
-                    }
-                }
+                let Attempt { reads, writes, .. } = &mut ghost.history[at];
+                reads.extend(part.read.map(|version| (part.key, version.writer)).filter(|read| !reads.contains(read)));
+                writes.extend(part.write.map(|_| part.key).filter(|key| !writes.contains(key)));
             }
             TraceEvent::Replied { reply, .. } => {
                 let Some(at) = find(&reply.tx) else { continue };
                 ghost.answers += 1;
-                ghost.history[at].ending = Ending::Committed(2 * ghost.answers);
+                ghost.history[at].end = Some(2 * ghost.answers);
                 if ghost.attempts[at].1 == Request::Read {
-                    let reads = Key::ALL.into_iter().zip(reply.reads).filter_map(|(key, it)| Some(read(key, it?)));
-                    ghost.history[at].accesses = reads.collect();
+                    let reads = Key::ALL.into_iter().zip(reply.reads).filter_map(|(key, it)| Some((key, it?.writer)));
+                    ghost.history[at].reads = reads.collect();
                 }
                 check(ghost, level);
             }
@@ -120,18 +118,52 @@ fn fold(ghost: &mut Shared<Ghost>, happened: &[TraceEvent<Spanner>], level: Leve
     }
 }
 
+/// Whether an attempt has committed: its client knows that, or it has a reader that has committed.
+fn has_effect(facts: &Facts, at: usize, seen: &mut Vec<usize>) -> bool {
+    seen.push(at);
+    let has_read =
+        |reader: &usize| facts.history[*reader].reads.iter().any(|read| read.1 == Some(facts.attempts[at].0));
+    let mut readers = (0..facts.history.len()).filter(has_read);
+    facts.history[at].end.is_some() || readers.any(|reader| !seen.contains(&reader) && has_effect(facts, reader, seen))
+}
+
+fn history(facts: &Facts) -> History {
+    let mut history = History::default();
+    for (at, ((tx, _), attempt)) in facts.attempts.iter().zip(&facts.history).enumerate() {
+        let mut steps = Vec::new();
+        for (key, writer) in attempt.reads.iter().filter(|_| has_effect(facts, at, &mut Vec::new())) {
+            let key = history.key(key.to_string().into());
+            steps.push(Step::Read(key, writer.iter().map(|tx| history.value(key, tx.to_string().into())).collect()));
+        }
+        for key in &attempt.writes {
+            let key = history.key(key.to_string().into());
+            steps.push(Step::Write(key, history.value(key, tx.to_string().into())));
+        }
+        let (client, ending) = (tx.client.to_string().into(), attempt.end.map_or(Ending::Unknown, Ending::Committed));
+        history.transactions.push(Transaction {
+            position: attempt.call,
+            client,
+            call: Some(attempt.call),
+            ending,
+            steps,
+        });
+    }
+    history
+}
+
 fn check(ghost: &mut Ghost, level: Level) {
-    match judge(&ghost.history, level, STEPS_MAX) {
+    let history = history(ghost);
+    match judge(&history, STEPS_MAX).as_ref().map(|verdicts| &verdicts[level as usize]) {
         Ok(Verdict::Allowed(_)) => {}
         Ok(Verdict::Forbidden(anomaly)) => {
             let name = |at: usize| {
                 let (tx, request) = ghost.attempts[at];
                 text!("spanner-request-of", client = tx.client, request)
             };
-            let why = anomaly.explain(&name);
+            let why = anomaly.summarize(&history, &name);
             ghost.break_with(why);
         }
-        Ok(Verdict::Undecided) | Err(_) => ghost.is_unchecked = true,
+        _ => ghost.is_unchecked = true,
     }
 }
 
