@@ -2,7 +2,7 @@
 
 use quorum_lesson::Bundle;
 
-use crate::platform::browser::{keep_storage, keys_in, storage, store, stored};
+use crate::platform::browser::{keep_storage, keys_in, storage, store, stored, unstore};
 
 const PREFIX: &str = "quorum.draft.";
 
@@ -17,7 +17,7 @@ pub fn save_draft(id: &str, bundle: &Bundle) -> bool {
 }
 
 pub fn delete_draft(id: &str) {
-    let _no_storage = storage().map(|storage| storage.remove_item(&format!("{PREFIX}{id}")));
+    unstore(&format!("{PREFIX}{id}"));
 }
 
 /// The IDs of all drafts.

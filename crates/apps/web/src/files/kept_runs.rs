@@ -7,7 +7,7 @@ use quorum_lesson::BoardRun;
 use serde::{Deserialize, Serialize};
 
 use crate::platform::{
-    browser::{random, storage},
+    browser::{keep_storage, keys_in, random, storage, store, stored, unstore},
     query::Query,
     route::{Route, rename_page},
     site,
@@ -30,14 +30,13 @@ fn now() -> u64 {
 
 impl KeptRun {
     pub fn load(id: &str) -> Option<Self> {
-        serde_json::from_str(&storage()?.get_item(&format!("{PREFIX}{id}")).ok()??).ok()
+        serde_json::from_str(&stored(&format!("{PREFIX}{id}"))?).ok()
     }
 
     /// Returns false if the browser refuses.
     pub fn save(&self, id: &str) -> bool {
-        crate::platform::browser::keep_storage();
-        let save = || storage()?.set_item(&format!("{PREFIX}{id}"), &serde_json::to_string(self).ok()?).ok();
-        save().is_some()
+        keep_storage();
+        serde_json::to_string(self).is_ok_and(|json| store(&format!("{PREFIX}{id}"), &json))
     }
 
     /// Keeps a run from a file, unless the list has it already. Returns its ID, or `None` if the browser refuses.
@@ -46,22 +45,17 @@ impl KeptRun {
         let name = run["name"].as_str().unwrap_or(file.trim_end_matches(".json"));
         let name = name.chars().take(BoardRun::TEXT_MAX).collect();
         let (id, run) = (format!("{:08x}", random()), Self { name, changed: now(), json: json.to_owned() });
-        Self::all()
-            .into_iter()
-            .find(|(_, run)| run.json == json)
-            .map(|(id, _)| id)
-            .or_else(|| run.save(&id).then_some(id))
+        let same = Self::all().into_iter().find(|(_, run)| run.json == json);
+        same.map(|(id, _)| id).or_else(|| run.save(&id).then_some(id))
     }
 
     pub fn delete(id: &str) {
-        let _no_storage = storage().map(|storage| storage.remove_item(&format!("{PREFIX}{id}")));
+        unstore(&format!("{PREFIX}{id}"));
     }
 
     /// All of them with their IDs, the newest first.
     pub fn all() -> Vec<(String, Self)> {
-        let Some(storage) = storage() else { return Vec::new() };
-        let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?);
-        let ids = keys.filter_map(|key| key.strip_prefix(PREFIX).map(str::to_owned));
+        let ids = keys_in(storage(), PREFIX).into_iter().map(|key| key[PREFIX.len()..].to_owned());
         let mut all = Vec::from_iter(ids.filter_map(|id| Self::load(&id).map(|run| (id, run))));
         all[..].compact_sort_by_key(|(_, run)| u64::MAX - run.changed);
         all

@@ -129,8 +129,7 @@ impl LessonFiles {
     /// # Errors
     /// If a file isn't valid. The error says what's wrong, where, and how to fix it.
     pub fn unhosted(bundle: Rc<Bundle>, origin: LessonOrigin) -> Result<Self, Text> {
-        let lesson =
-            Lesson::parse(&bundle.json).map_err(|fault| Text::new("problem-lesson").with("why", fault.text()))?;
+        let lesson = Lesson::parse(&bundle.json).map_err(|fault| fault.into_problem())?;
         Self::read(&lesson.id, bundle, origin, ENGLISH)
     }
 
@@ -161,15 +160,8 @@ impl LessonFiles {
         let missing = || Text::new("file-no-words").with("file", format!("{language}.md"));
         let text = bundle.texts.get(language).ok_or_else(missing)?;
         let (lesson, prose, fault) = quorum_scene::read_lesson(id, &bundle.json, language, text)?;
-        Ok(Self {
-            id: id.to_owned(),
-            bundle,
-            origin,
-            lesson: Rc::new(lesson),
-            prose: Rc::new(prose),
-            in_english: None,
-            fault,
-        })
+        let (lesson, prose) = (Rc::new(lesson), Rc::new(prose));
+        Ok(Self { id: id.to_owned(), bundle, origin, lesson, prose, in_english: None, fault })
     }
 
     /// Keeps a lesson from files until the tab is closed, so that it survives a reload.

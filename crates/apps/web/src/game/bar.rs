@@ -3,8 +3,7 @@
 use quorum_board::{Difficulty, Press};
 use quorum_lesson::{SavedProgress, Step};
 use quorum_scene::{Text, i18n::say};
-use web_sys::HtmlSelectElement;
-use yew::{Callback, Event, Html, TargetCast, classes, html};
+use yew::{Callback, Html, classes, html};
 
 use super::ending::medal;
 use crate::{
@@ -12,6 +11,7 @@ use crate::{
     game::{GameSession, new_order},
     lesson::{LessonBar, menu_item, menu_step},
     platform::{
+        chosen_index,
         query::{Layout, Query},
         route::Route,
     },
@@ -55,18 +55,11 @@ impl Bar<'_> {
         // In the sandbox, the checker would solve a student's homework.
         let sandbox = level.filter(|level| files.is_hosted() && level.reasons.is_empty() && has_tools);
         let sandbox = sandbox.map(|_| Route::Board(files.id.clone()).href() + &files.query(step.clone()).suffix());
-        let title = step
-            .clone()
-            .and_then(|id| files.prose.section(&id))
-            .filter(|_| !self.has_ended)
-            .map(|section| section.title.clone());
+        let section = step.as_ref().and_then(|id| files.prose.section(id)).filter(|_| !self.has_ended);
+        let title = section.map(|section| section.title.clone());
         let menu_step = |index: usize| {
-            menu_step(
-                files.lesson.steps[index].id(),
-                self.title(index),
-                self.is_open(index),
-                self.open.reform(move |()| index),
-            )
+            let open = self.open.reform(move |()| index);
+            menu_step(files.lesson.steps[index].id(), self.title(index), self.is_open(index), open)
         };
         let bar = LessonBar {
             files,
@@ -114,10 +107,7 @@ impl Bar<'_> {
         let chosen = order.map_or(Difficulty::Medium, |order| order.difficulty);
         let generate = self.session.press.reform(|difficulty| Press::Generate(new_order(difficulty)));
         let difficulties = all.clone().map(|(difficulty, _)| difficulty);
-        let onchange = generate.reform(move |event: Event| {
-            let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            difficulties.get(index as usize).copied().unwrap_or(chosen)
-        });
+        let onchange = generate.reform(move |event| difficulties.get(chosen_index(event)).copied().unwrap_or(chosen));
         html! {
             <div class="practice">
                 <select name="difficulty" aria-label={t!("practice-difficulty")} {onchange}>

@@ -104,14 +104,11 @@ impl<'a> Cases<'a> {
         let place =
             Vec::from_iter([&rows[case / width]].into_iter().chain(columns.get(case % width)).map(|id| self.label(id)));
         let button = |shown: Option<u8>, press: Press, to: &Callback<Press>| {
-            let (pick, is_innocent) = (
-                if let Press::Decide { choice, .. } = press { Some(choice.to_string()) } else { None },
-                self.innocent.contains(&case),
-            );
+            let pick = if let Press::Decide { choice, .. } = press { Some(choice.to_string()) } else { None };
             let label = t!("table-case", case = place.join(", "), choice = words(shown));
             html! {
                 <button class="case" data-value={shown.filter(|_| shown == chosen).map(|it| it.to_string())} data-pick={pick.clone()} aria-label={label}
-                    aria-pressed={pick.is_some().then(|| (shown == chosen).to_string())} disabled={is_innocent}
+                    aria-pressed={pick.is_some().then(|| (shown == chosen).to_string())} disabled={self.innocent.contains(&case)}
                     onclick={to.reform(move |_| press.clone())}>{ words(shown) }</button>
             }
         };

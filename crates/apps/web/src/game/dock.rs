@@ -3,7 +3,7 @@
 use quorum_board::{
     Press,
     format::BoardStep,
-    screen::{Advice, Report, Task, Verdict},
+    screen::{Advice, Report, RuleView, Task, Verdict},
 };
 use quorum_kernel::Text;
 use quorum_scene::i18n::say;
@@ -51,13 +51,10 @@ pub fn dock(words: Words<'_>, session: &GameSession, is_settled: bool, on_next: 
             let is_proof = screen.par.is_none() && !words.is_graded;
             (note(is_proof.then(|| t!("board-blocker").into())), again())
         }
+        Task::Won { .. } if screen.replay.is_some() => (Html::default(), again()),
         Task::Won { blocker: Some(node), .. } => {
             let what_if = dock.button("what-if", words.what_if(*node), Press::Point(*node), true);
-            if screen.replay.is_some() {
-                (Html::default(), again())
-            } else {
-                (note(Some(t!("board-blocker").into())), what_if)
-            }
+            (note(Some(t!("board-blocker").into())), what_if)
         }
         Task::Repair { rule, options, report, unseen, .. } => {
             let why_not = unseen.as_ref().map(|id| dock.why_not(id, t!("board-why-not")));
@@ -205,22 +202,16 @@ impl Dock<'_> {
     fn sheet(&self, report: Option<&Report>, unseen: Option<&str>) -> (Html, Html) {
         let rules = &self.words.screen.rules;
         let Some(report) = report else {
-            return match rules
-                .iter()
-                .filter(|rule| rule.option.is_none() && (rule.table.is_some() || !rule.choices.is_empty()))
-                .count()
-            {
-                0 if self.words.screen.is_done => (Html::default(), Html::default()),
-                0 => {
-                    (Html::default(), main_button("attack", t!("board-attack"), self.press.reform(|()| Press::Attack)))
-                }
-                count => (
-                    Html::default(),
-                    self.button("blanks", t!("board-blanks-left", count = count), Press::Attack, false),
-                ),
+            let is_blank =
+                |rule: &&RuleView| rule.option.is_none() && (rule.table.is_some() || !rule.choices.is_empty());
+            let button = match rules.iter().filter(is_blank).count() {
+                0 if self.words.screen.is_done => Html::default(),
+                0 => main_button("attack", t!("board-attack"), self.press.reform(|()| Press::Attack)),
+                count => self.button("blanks", t!("board-blanks-left", count = count), Press::Attack, false),
             };
+            return (Html::default(), button);
         };
-        let Some(rule) = rules.iter().find(|rule| report.option.is_some() && rule.option == report.option) else {
+        let Some(rule) = self.words.blamed_rule(report) else {
             // Picking an option that's in its blank already only shows the others again.
             let reopen = |id| self.button("break-rule", t!("board-break-rule"), Press::Choose(id), true);
             let button = match unseen {

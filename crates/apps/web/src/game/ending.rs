@@ -34,9 +34,8 @@ pub fn ending(files: &LessonFiles, session: &GameSession, open: &Callback<usize>
     let (LessonFiles { lesson, prose, .. }, GameSession { progress, terms, .. }) = (files, session);
     let row = |(index, step): (usize, &Step)| {
         let (medal, title) = (medal(step, progress)?, prose.section(step.id())?.title.clone());
-        Some(
-            html! { <li><button onclick={open.reform(move |_| index)}>{ draw_medal(medal) }<b>{ title }</b></button></li> },
-        )
+        let onclick = open.reform(move |_| index);
+        Some(html! { <li><button {onclick}>{ draw_medal(medal) }<b>{ title }</b></button></li> })
     };
     let (protocol, steps) = (lesson.scenario.protocol.clone(), files.steps());
     let other = lesson.practice.clone().filter(|_| !lesson.student_copy);

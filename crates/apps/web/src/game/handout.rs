@@ -101,8 +101,7 @@ fn solution(words: Words<'_>, PrintedStep { moves, end, .. }: &PrintedStep) -> H
         return html! { <><b>{ t!("print-solution") }</b><ol data-solution="">{ for moves.iter().map(item) }</ol></> };
     }
     let verdict = match end.task {
-        Task::Won { blocker: Some(node), .. } if words.blocker_is_down() => t!("board-proved-down", node = node),
-        Task::Won { blocker: Some(node), .. } => t!("board-proved", node = node),
+        Task::Won { blocker: Some(node), .. } => words.proof(node),
         _ => t!("print-impossible"),
     };
     let reason =
@@ -162,9 +161,8 @@ fn table(words: Words<'_>, level: usize, with_answers: bool) -> Option<Html> {
     }
     let others = table.holds.keys().filter(|id| **id != repair.right);
     let rule = |id: &String| {
-        Some(
-            html! { <li data-right={id.clone()}>{ words.with_option(id)? }<blockquote>{ line(&words.option(id)?.why) }</blockquote></li> },
-        )
+        let why = line(&words.option(id)?.why);
+        Some(html! { <li data-right={id.clone()}>{ words.with_option(id)? }<blockquote>{ why }</blockquote></li> })
     };
     Some(html! {
         <div class="paper-question">

@@ -1,12 +1,13 @@
 //! A game's keys. Arrows go from move to move. In a lecture, a remote's two buttons play the game forward and back.
 
-use gloo::events::{EventListener, EventListenerOptions};
 use quorum_board::{Press, Screen};
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, KeyboardEvent};
-use yew::{Callback, hook, use_effect_with, use_mut_ref};
+use web_sys::KeyboardEvent;
+use yew::{Callback, hook};
 
-use crate::game::GameSession;
+use crate::{
+    game::GameSession,
+    platform::{find, find_all, focused_among, intercept_as, use_listeners, use_stable},
+};
 
 const MOVES: &str = ".playfield .move:enabled, .choice, button.case:enabled";
 const ELSEWHERE: &str = "dialog[open], #screen-menu:popover-open, input:focus, select:focus, textarea:focus";
@@ -24,24 +25,18 @@ pub struct Remote {
 
 #[hook]
 pub fn use_keys(session: &GameSession, remote: Option<Remote>) {
-    let latest = use_mut_ref(|| None);
-    latest.replace(Some((session.clone(), remote)));
-    use_effect_with((), move |()| {
-        let options = EventListenerOptions::enable_prevent_default();
-        let listener = EventListener::new_with_options(&gloo::utils::document(), "keydown", options, move |event| {
-            let current = latest.borrow().clone();
-            let Some((event, (session, remote))) = event.dyn_ref::<KeyboardEvent>().zip(current) else { return };
-            let is_ours = all(ELSEWHERE).next().is_none() && !event.alt_key();
-            let Some(screen) = session.screen.as_ref().filter(|_| is_ours) else { return };
-            let (key, is_command) = (event.key(), event.ctrl_key() || event.meta_key());
-            if remote.is_some_and(|remote| !is_command && remote.handle(&key, screen, &session))
-                || all(".ending").next().is_none() && handle(&key, is_command, screen, &session.press)
-            {
-                event.prevent_default();
-            }
-        });
-        move || drop(listener)
-    });
+    let session = session.clone();
+    let on_key = use_stable(Callback::from(move |event: KeyboardEvent| {
+        let is_ours = find(ELSEWHERE).is_none() && !event.alt_key();
+        let Some(screen) = session.screen.as_ref().filter(|_| is_ours) else { return };
+        let (key, is_command) = (event.key(), event.ctrl_key() || event.meta_key());
+        if remote.as_ref().is_some_and(|remote| !is_command && remote.handle(&key, screen, &session))
+            || find(".ending").is_none() && handle(&key, is_command, screen, &session.press)
+        {
+            event.prevent_default();
+        }
+    }));
+    use_listeners(Box::new(move || vec![intercept_as(&gloo::utils::document(), "keydown", on_key)]));
 }
 
 impl Remote {
@@ -69,11 +64,6 @@ impl Remote {
     }
 }
 
-fn all(selector: &str) -> impl Iterator<Item = HtmlElement> {
-    let found = gloo::utils::document().query_selector_all(selector).ok();
-    found.into_iter().flat_map(|list| (0..list.length()).filter_map(move |index| list.item(index)?.dyn_into().ok()))
-}
-
 /// Returns whether the key belongs to the game.
 fn handle(key: &str, is_command: bool, screen: &Screen, press: &Callback<Press>) -> bool {
     let moves = screen.moves().len();
@@ -87,9 +77,8 @@ fn handle(key: &str, is_command: bool, screen: &Screen, press: &Callback<Press>)
 }
 
 fn move_focus(by: isize) {
-    let moves: Vec<_> = all(MOVES).filter(|button| button.offset_width() > 0).collect();
-    let focused = gloo::utils::document().active_element();
-    let at = moves.iter().position(|button| focused.as_ref() == Some(button.as_ref()));
-    let next = at.map_or(0, |at| (at + moves.len()).saturating_add_signed(by));
+    let mut moves = find_all(Some(gloo::utils::document_element()), MOVES);
+    moves.retain(|button| button.offset_width() > 0);
+    let next = focused_among(&moves).map_or(0, |at| (at + moves.len()).saturating_add_signed(by));
     moves.get(next % moves.len().max(1)).inspect(|button| drop(button.focus()));
 }

@@ -16,7 +16,7 @@ use crate::{
     lesson::{NextEngine, StorageRisk, confirm_start_over, hand_in_dialog},
     platform::{
         query::{Layout, use_query},
-        use_translation,
+        set_state, use_translation,
     },
     t,
     teach::{check_dialog, teach_dialog},
@@ -70,8 +70,7 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
             press.emit(Press::Open(index));
         })
     };
-    let setter = overlay.setter();
-    let show = Callback::from(move |overlay| setter.set(overlay));
+    let show = set_state(&overlay);
     let remote =
         Remote { steps: files.lesson.steps.len(), has_ended, open: open.clone(), set_ended: set_ended.clone() };
     use_keys(&session, (layout == Layout::Lecture).then_some(remote));

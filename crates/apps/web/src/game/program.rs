@@ -58,11 +58,8 @@ impl BoardProgram {
 
     /// The same for a request that's answered with a screen.
     pub async fn screen(&self, request: Request) -> Result<Screen, Text> {
-        if let Reply::Screen(screen) = self.ask(request).await? {
-            Ok(*screen)
-        } else {
-            Err(Text::new("problem-engine"))
-        }
+        let Reply::Screen(screen) = self.ask(request).await? else { return Err(Text::new("problem-engine")) };
+        Ok(*screen)
     }
 
     async fn next_reply(&self) -> Result<Reply, Text> {

@@ -26,12 +26,7 @@ pub fn rule_list(words: Words<'_>) -> Html {
     let remarks = words.screen.frames.last().map_or(&[][..], |frame| &frame.remarks);
     let lit = match &words.screen.task {
         Task::Repair { rule, .. } | Task::Write { rule, .. } => Some(rule),
-        Task::Sheet { report: Some(report), .. } => words
-            .screen
-            .rules
-            .iter()
-            .find(|rule| rule.option.is_some() && rule.option == report.option)
-            .map(|rule| &rule.id),
+        Task::Sheet { report: Some(report), .. } => words.blamed_rule(report).map(|rule| &rule.id),
         // Such a game has no repair that names the weak rule.
         Task::Won { .. } if words.lesson.sheet.is_some() && words.screen.replay.is_none() => {
             words.screen.rules.iter().find(|rule| !rule.is_earned).map(|rule| &rule.id)

@@ -166,9 +166,9 @@ impl Connection {
             redraw.emit(());
         };
         let fail = move |_: &str| {
-            failing
-                .upgrade()
-                .inspect(|connection| connection.state.borrow_mut().problem = Some(Text::new("problem-engine")));
+            if let Some(connection) = failing.upgrade() {
+                connection.state.borrow_mut().problem = Some(Text::new("problem-engine"));
+            }
             on_failure.emit(());
         };
         match program::start_worker(&connection.files.lesson.scenario.protocol, receive, fail) {
@@ -309,9 +309,8 @@ fn earned(screen: &Screen) -> SavedProgress {
     // In a level that can't be won, a right first answer is the gold medal, so one with help doesn't count.
     let is_short_of_gold = screen.par.is_none()
         && !matches!(screen.task, Task::Won { is_gold: true, .. } | Task::Sheet { .. } | Task::Exam { .. });
-    earned
-        .first_answers
-        .extend(screen.first_answer.filter(|right| !(*right && is_short_of_gold)).map(|right| (id.clone(), right)));
+    let first_answer = screen.first_answer.filter(|right| !(*right && is_short_of_gold));
+    earned.first_answers.extend(first_answer.map(|right| (id.clone(), right)));
     // In the others, the fewest moves decide the medal.
     if is_won(screen) && !screen.saved.is_helped && screen.first_answer != Some(false) {
         earned.best.insert(id.clone(), screen.saved.moves.len() as u32);

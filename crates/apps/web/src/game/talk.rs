@@ -19,13 +19,14 @@ pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Ht
     let Some(section) = words.section() else { return Html::default() };
     let heading = if section.goal.is_empty() { section.title.clone().into() } else { line(&section.goal) };
     let opening = Talk { heading, text: line(&section.body), ..Talk::default() };
+    let plain = |heading: String, text: String| Talk { heading: heading.into(), text: text.into(), ..Talk::default() };
     let Talk { picture, tone, heading, text } = match &words.screen.task {
         Task::Repair { report: Some(report), .. } | Task::Sheet { report: Some(report), .. } => {
             verdict(words, section, report)
         }
         Task::Write { report: Some(report), is_gold, .. } => super::writing::talk(words, report, *is_gold),
         Task::Won { blocker: Some(node), .. } if words.screen.replay.is_some() => {
-            Talk { heading: words.what_if(*node).into(), text: t!("board-what-if-about").into(), ..opening }
+            plain(words.what_if(*node), t!("board-what-if-about"))
         }
         Task::Won { .. }
             if let Some(Press::Choose(id)) =
@@ -35,18 +36,10 @@ pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Ht
             Talk { text, ..result(words, section, words.screen.first_answer == Some(true)) }
         }
         _ if !is_settled => opening,
-        Task::Reason { .. } => {
-            Talk { heading: t!("board-reason").into(), text: t!("board-reason-about").into(), ..opening }
-        }
-        Task::Called { .. } => {
-            Talk { heading: t!("board-called").into(), text: t!("board-called-about").into(), ..opening }
-        }
-        Task::Point { .. } if words.blocker_is_down() => {
-            Talk { heading: t!("board-point-down").into(), text: t!("board-point-down-about").into(), ..opening }
-        }
-        Task::Point { .. } => {
-            Talk { heading: t!("board-point").into(), text: t!("board-point-about").into(), ..opening }
-        }
+        Task::Reason { .. } => plain(t!("board-reason"), t!("board-reason-about")),
+        Task::Called { .. } => plain(t!("board-called"), t!("board-called-about")),
+        Task::Point { .. } if words.blocker_is_down() => plain(t!("board-point-down"), t!("board-point-down-about")),
+        Task::Point { .. } => plain(t!("board-point"), t!("board-point-about")),
         Task::Won { is_gold, .. } | Task::Repair { is_gold, .. } => result(words, section, *is_gold),
         // The medal depends on the table too.
         Task::Write { .. } => Talk { picture: Html::default(), ..result(words, section, false) },
@@ -54,9 +47,7 @@ pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Ht
             let (heading, text) = note.text.split_at(note.text.len().min(1));
             Talk { heading: line(heading), text: line(text), ..Talk::default() }
         }),
-        Task::Sheet { .. } if words.screen.is_done => {
-            Talk { heading: t!("board-break-rule").into(), text: t!("board-break-rule-about").into(), ..opening }
-        }
+        Task::Sheet { .. } if words.screen.is_done => plain(t!("board-break-rule"), t!("board-break-rule-about")),
         Task::Play { .. } | Task::Sheet { .. } | Task::Exam { .. } => opening,
     };
     html! {
@@ -70,22 +61,15 @@ pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Ht
 fn result(words: Words<'_>, section: &Section, is_gold: bool) -> Talk {
     let (moves, par) = (words.screen.saved.moves.len(), words.screen.par);
     let heading = match (&words.screen.task, par) {
-        (Task::Won { blocker: Some(node), .. }, _) if words.blocker_is_down() => {
-            html! { t!("board-proved-down", node = *node) }
-        }
-        (Task::Won { blocker: Some(node), .. }, _) => html! { t!("board-proved", node = *node) },
+        (Task::Won { blocker: Some(node), .. }, _) => words.proof(*node).into(),
         (_, None) if !words.is_graded => html! { t!("board-proved-alone") },
         (_, Some(par)) if moves > par as usize => {
             html! { <>{ t!("board-won", count = moves) }{ " " }<small>{ t!("board-won-par", par = par) }</small></> }
         }
         _ => html! { t!("board-won", count = moves) },
     };
-    Talk {
-        picture: draw_medal(if is_gold { Medal::Gold } else { Medal::Solved }),
-        tone: None,
-        heading,
-        text: line(&section.then),
-    }
+    let picture = draw_medal(if is_gold { Medal::Gold } else { Medal::Solved });
+    Talk { picture, tone: None, heading, text: line(&section.then) }
 }
 
 fn verdict(words: Words<'_>, section: &Section, report: &Report) -> Talk {

@@ -15,7 +15,7 @@ use super::{
 use crate::{
     files::LessonFiles,
     game::board::Board,
-    platform::{browser, use_translation},
+    platform::{browser, set_state, use_translation},
     t,
 };
 
@@ -43,8 +43,7 @@ pub fn GameView(GameViewProps { files, session, screen, on_next, is_teaser }: &G
     let seed = SEED.with(|seed| *seed);
     let words = Words { lesson: &files.lesson, prose: &files.prose, screen, seed, is_graded: session.terms.is_graded };
     let press = &session.press;
-    let setter = is_settled.setter();
-    let on_settled = Callback::from(move |is_settled| setter.set(is_settled));
+    let on_settled = set_state(&is_settled);
     let sheet = whole_sheet(words, press);
     html! {
         <div class="game-view" data-whole-sheet={sheet.is_some().then_some("")} data-busy={session.is_busy.then_some("")}>

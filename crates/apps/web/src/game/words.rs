@@ -1,6 +1,10 @@
 //! Finds the words for a screen in its lesson's text.
 
-use quorum_board::{Screen, format::Blocker};
+use quorum_board::{
+    Screen,
+    format::Blocker,
+    screen::{Report, RuleView},
+};
 use quorum_kernel::NodeId;
 use quorum_lesson::{
     Lesson,
@@ -48,6 +52,11 @@ impl<'a> Words<'a> {
         self.lesson.steps[self.screen.step].level().is_some_and(|level| level.blocker == Blocker::IsDown)
     }
 
+    /// Says that the level can't be won because of this server.
+    pub(super) fn proof(self, node: NodeId) -> String {
+        if self.blocker_is_down() { t!("board-proved-down", node = node) } else { t!("board-proved", node = node) }
+    }
+
     /// Asks what would happen if this server didn't stop the learner.
     pub(super) fn what_if(self, node: NodeId) -> String {
         if self.blocker_is_down() { t!("board-what-if-back", node = node) } else { t!("board-what-if", node = node) }
@@ -55,6 +64,11 @@ impl<'a> Words<'a> {
 
     pub(super) fn option(self, id: &str) -> Option<&'a Choice> {
         self.sheet()?.question.as_ref()?.choice(id)
+    }
+
+    /// The rule whose option the gremlin has beaten.
+    pub(super) fn blamed_rule(self, report: &Report) -> Option<&'a RuleView> {
+        self.screen.rules.iter().find(|rule| rule.option.is_some() && rule.option == report.option)
     }
 
     pub(super) fn shuffled(self, ids: impl Iterator<Item = &'a String>) -> Vec<&'a String> {

@@ -61,12 +61,7 @@ pub fn talk(words: Words<'_>, report: &Report, is_gold: bool) -> Talk {
                 picture: if screen.is_done { medal() } else { art::gremlin(true) },
                 tone: Some("good"),
                 heading: heading.into(),
-                text: report
-                    .option
-                    .as_ref()
-                    .and_then(|id| words.option(id))
-                    .map(|it| line(&it.why))
-                    .unwrap_or_default(),
+                text: report.option.as_ref().and_then(|id| Some(line(&words.option(id)?.why))).unwrap_or_default(),
             }
         }
     }
@@ -99,10 +94,8 @@ impl Dock<'_> {
             Stage::Breaking => {
                 let moves = writing.moves.len();
                 let undo = self.button("undo", t!("board-undo"), Press::Rewind(moves.saturating_sub(1)), moves > 0);
-                (
-                    advice,
-                    html! { <>{ undo }{ for hint(t!("board-hint")) }{ self.button("watch", t!("table-watch"), Press::Watch, true) }</> },
-                )
+                let watch = self.button("watch", t!("table-watch"), Press::Watch, true);
+                (advice, html! { <>{ undo }{ for hint(t!("board-hint")) }{ watch }</> })
             }
             Stage::Blaming | Stage::Quiz => {
                 cases.innocent = &writing.blamed;

@@ -2,13 +2,12 @@
 
 use quorum_lesson::{HandIn, NAME_MAX, Step, StepWork, clean_name, task_digest};
 use quorum_scene::{StepMark, link::ADDRESS_SAFE};
-use web_sys::HtmlInputElement;
-use yew::{Callback, Html, InputEvent, Properties, SubmitEvent, TargetCast, component, html, use_state};
+use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_state};
 
 use super::name_form::name_field;
 use crate::{
     files::{LessonFiles, Work},
-    platform::{Loaded, pack, route::Route, use_task},
+    platform::{Loaded, field_value, pack, route::Route, set_state, use_task},
     t,
     widgets::{CopyField, Modal, draw_icon},
 };
@@ -58,8 +57,7 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
             crate::platform::browser::save_text(&file, &json);
         }
     };
-    let setter = student.setter();
-    let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let oninput = set_state(&student).reform(field_value);
     html! {
         <Modal title={t!("hand-in")} on_close={on_close.clone()}>
             <div class="share">

@@ -2,18 +2,16 @@
 
 use quorum_lesson::{NAME_MAX, clean_name};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::HtmlInputElement;
-use yew::{Html, InputEvent, Properties, SubmitEvent, TargetCast, UseStateHandle, component, html, use_state};
+use yew::{Html, Properties, SubmitEvent, UseStateHandle, component, html, use_state};
 
 use crate::{
     files::Work,
-    platform::{on_demand::on_demand, site, use_task},
+    platform::{field_value, on_demand::on_demand, set_state, site, use_task},
     t,
 };
 
 pub fn name_field(typed: &UseStateHandle<String>, readonly: bool) -> Html {
-    let setter = typed.setter();
-    let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let oninput = set_state(typed).reform(field_value);
     html! {
         <label>{ t!("hand-in-name") }
             <input name="student" autocomplete="name" maxlength={NAME_MAX.to_string()} value={(**typed).clone()} {readonly} {oninput} />

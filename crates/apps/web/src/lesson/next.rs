@@ -11,18 +11,17 @@ use crate::{
 };
 
 #[derive(Properties, PartialEq)]
-pub struct NextEngineProps {
+pub struct NextProps {
     /// The ID of the open lesson.
     pub id: String,
 }
 
 /// Downloads the next lesson's engine, and draws nothing. The offline copy keeps the engine, so this needs a service worker.
 #[component]
-pub fn NextEngine(NextEngineProps { id }: &NextEngineProps) -> Html {
+pub fn NextEngine(NextProps { id }: &NextProps) -> Html {
     crate::platform::use_translation();
-    let family = use_lessons_after(id)
-        .first()
-        .and_then(|next| program_of(&next.lesson.scenario.protocol, next.lesson.is_game()));
+    let after = use_lessons_after(id);
+    let family = after.first().and_then(|next| program_of(&next.lesson.scenario.protocol, next.lesson.is_game()));
     use_effect_with(family, |family| {
         if let Some(family) = family.filter(|_| !site::saves_data()) {
             site::store_program(&format!("engine.js?{family}"));
@@ -31,15 +30,9 @@ pub fn NextEngine(NextEngineProps { id }: &NextEngineProps) -> Html {
     Html::default()
 }
 
-#[derive(Properties, PartialEq)]
-pub struct LessonsAfterProps {
-    /// The ID of the current lesson.
-    pub id: String,
-}
-
 /// The links to the lessons that can come next, once they have loaded.
 #[component]
-pub fn LessonsAfter(props: &LessonsAfterProps) -> Html {
+pub fn LessonsAfter(props: &NextProps) -> Html {
     crate::platform::use_translation();
     let link = |(index, next): (usize, LessonFiles)| {
         let (is_first, title) = (index == 0, next.prose.title.clone());

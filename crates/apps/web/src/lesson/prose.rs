@@ -25,13 +25,11 @@ impl ProseRenderer {
 
     /// Draws blocks as part of a line, without elements for paragraphs.
     pub fn line(&self, blocks: &[Block]) -> Html {
-        blocks
-            .iter()
-            .map(|block| match block {
-                Block::Paragraph(text) => self.inlines(text),
-                other => self.block(other),
-            })
-            .collect()
+        let draw = |block: &Block| match block {
+            Block::Paragraph(text) => self.inlines(text),
+            other => self.block(other),
+        };
+        blocks.iter().map(draw).collect()
     }
 
     fn block(&self, block: &Block) -> Html {
@@ -39,14 +37,9 @@ impl ProseRenderer {
             Block::Paragraph(text) => html! { <p>{ self.inlines(text) }</p> },
             Block::Quote(blocks) => html! { <blockquote>{ self.blocks(blocks) }</blockquote> },
             Block::Code(code) => html! { <pre><code>{ code.clone() }</code></pre> },
-            Block::List { numbered, items } => {
-                let items = items.iter().map(|item| html! { <li>{ self.blocks(item) }</li> });
-                if *numbered {
-                    html! { <ol>{ for items }</ol> }
-                } else {
-                    html! { <ul>{ for items }</ul> }
-                }
-            }
+            Block::List { numbered, items } => html! {
+                <@{if *numbered { "ol" } else { "ul" }}>{ for items.iter().map(|item| html! { <li>{ self.blocks(item) }</li> }) }</@>
+            },
         }
     }
 

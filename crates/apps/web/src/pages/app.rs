@@ -20,7 +20,7 @@ use crate::{
         on_demand::on_demand,
         query::Query,
         route::{Route, use_route},
-        use_languages,
+        set_state, use_languages,
     },
     t,
     teach::check_dialog,
@@ -84,8 +84,7 @@ fn page_of(route: &Route, query: &Query, renames: u32, files: &Files) -> Html {
 
 /// Says whether the last files could be opened. While files are dragged over the page, says that they can be dropped.
 fn file_messages(files: &Files) -> Html {
-    let setter = files.outcome.setter();
-    let set_outcome = Callback::from(move |outcome| setter.set(outcome));
+    let set_outcome = set_state(&files.outcome);
     let dismiss = set_outcome.reform(|()| None);
     let opened = match &*files.outcome {
         Some(Outcome::Opened(file)) => t!("file-opened", file = file.as_str()),

@@ -17,7 +17,7 @@ use crate::{
 pub struct CatalogUnit {
     pub id: String,
     /// The IDs of its lessons, each with the lesson's summary.
-    pub lessons: Vec<(String, Loaded<Summary>)>,
+    pub lessons: Vec<(String, Result<Summary, Text>)>,
 }
 
 /// The curriculum with all its lessons.
@@ -29,7 +29,7 @@ impl Catalog {
     pub fn title(&self, id: &str) -> Option<&str> {
         let (_, units) = self.0.ready()?;
         let (_, loaded) = units.iter().flat_map(|unit| &unit.lessons).find(|(lesson, _)| lesson == id)?;
-        Some(&loaded.ready()?.title)
+        Some(&loaded.as_ref().ok()?.title)
     }
 }
 
@@ -51,7 +51,7 @@ async fn fetch_units(language: &Language) -> Result<(Curriculum, Vec<CatalogUnit
     for unit in curriculum.units.clone() {
         let mut lessons = Vec::new();
         for (id, download) in unit.lessons.into_iter().zip(&mut downloads) {
-            lessons.push((id, download.await.unwrap_or(Loaded::Loading)));
+            lessons.push((id, download.await.expect("every download sends its result")));
         }
         units.push(CatalogUnit { id: unit.id, lessons });
     }
@@ -65,7 +65,7 @@ async fn fetch_summaries(language: &Language) -> Option<Vec<Summary>> {
 }
 
 /// Only downloads the lesson if the site has no summary of it, or if an author has opened their own version in this tab.
-fn start_download(id: String, language: Language, known: Option<Summary>) -> oneshot::Receiver<Loaded<Summary>> {
+fn start_download(id: String, language: Language, known: Option<Summary>) -> oneshot::Receiver<Result<Summary, Text>> {
     let (sender, receiver) = oneshot::channel();
     spawn_local(async move {
         let summary = match known {
@@ -76,7 +76,7 @@ fn start_download(id: String, language: Language, known: Option<Summary>) -> one
             }),
             _ => Err(Text::new("index-no-id").with("id", id.as_str())),
         };
-        let _unwanted = sender.send(summary.map_or_else(Loaded::Failed, Loaded::Ready));
+        let _unwanted = sender.send(summary);
     });
     receiver
 }

@@ -45,15 +45,8 @@ struct OpenPuzzleProps {
 #[component]
 fn OpenPuzzle(OpenPuzzleProps { files, on_change }: &OpenPuzzleProps) -> Html {
     crate::platform::use_translation();
-    let (steps, work) = (files.steps(), use_work(files));
-    let session = use_game(
-        files,
-        &work,
-        Some(steps[0].to_owned()),
-        Storing::Wins,
-        Terms::of(&files.lesson, &Query::default()),
-        0,
-    );
+    let (steps, work, terms) = (files.steps(), use_work(files), Terms::of(&files.lesson, &Query::default()));
+    let session = use_game(files, &work, Some(steps[0].to_owned()), Storing::Wins, terms, 0);
     use_names(files, Some(steps[0].to_owned()));
     let on_change = on_change.clone();
     use_effect_with(session.progress.clone(), move |_| on_change.emit(()));

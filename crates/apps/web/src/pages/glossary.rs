@@ -3,19 +3,16 @@
 use quorum_kernel::CompactSort;
 use quorum_lesson::{Glossary, Term};
 use quorum_scene::i18n::{ENGLISH, say};
-use web_sys::{FocusOptions, HtmlInputElement, InputEvent};
-use yew::{
-    Html, Properties, TargetCast, classes, component, hook, html, use_effect, use_effect_with, use_mut_ref,
-    use_state_eq,
-};
+use web_sys::FocusOptions;
+use yew::{Html, Properties, classes, component, hook, html, use_effect, use_effect_with, use_mut_ref, use_state_eq};
 
 use super::catalog::{Catalog, use_catalog};
 use crate::{
     files::use_glossary,
     lesson::english_name,
-    platform::{Loaded, find, route::Route, use_title, use_translation},
+    platform::{Loaded, field_value, find, route::Route, set_state, use_title, use_translation},
     t,
-    widgets::{Crumb, Header},
+    widgets::Header,
 };
 
 #[derive(Properties, PartialEq)]
@@ -33,12 +30,12 @@ pub fn GlossaryPage(props: &GlossaryPageProps) -> Html {
     let catalog = use_catalog();
     let search = use_state_eq(String::new);
     use_title(&t!("glossary"));
-    let (clear, setter) = (search.setter(), search.setter());
+    let clear = search.setter();
     // The chosen term has to be in the list.
     use_effect_with(props.term.clone(), move |_| clear.set(String::new()));
     // The lessons' titles change the height of the entries.
     use_scroll(props.term.clone().filter(|_| catalog.0 != Loaded::Loading));
-    let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let oninput = set_state(&search).reform(field_value);
     let content = match &loaded {
         Loaded::Loading => html! { <p role="status">{ t!("glossary-loading") }</p> },
         Loaded::Failed(why) => html! { <p role="alert"><b>{ t!("glossary-lost") }</b>{ " " }{ say(why) }</p> },
@@ -61,7 +58,7 @@ pub fn GlossaryPage(props: &GlossaryPageProps) -> Html {
     };
     html! {
         <div class="landing">
-            <Header crumb={Some(Crumb { words: t!("glossary"), detail: String::new() })} />
+            <Header crumb={t!("glossary")} />
             <main class="glossary" data-loading={(loaded == Loaded::Loading || catalog.0 == Loaded::Loading).then_some("")}>
                 <h1>{ t!("glossary") }</h1>
                 <p class="sub">{ t!("glossary-about") }</p>

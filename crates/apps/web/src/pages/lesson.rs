@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_scene::Text;
-use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
+use yew::{Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::print::PrintPage;
 use crate::{
@@ -14,7 +14,7 @@ use crate::{
         Loaded,
         on_demand::on_demand,
         query::{Layout, Query, use_query},
-        use_title, use_translation,
+        set_state, use_title, use_translation,
     },
     t,
     teach::check_dialog,
@@ -92,8 +92,7 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     });
     let files = LessonFiles { prose, ..files };
     let is_checking = use_state_eq(|| false);
-    let setter = is_checking.setter();
-    let check = Callback::from(move |is_open| setter.set(is_open));
+    let check = set_state(&is_checking);
     match (layout, student) {
         (Layout::AnswerKey, _) if files.lesson.student_copy => lesson_failed(&Text::new("print-no-key")),
         (Layout::Handout | Layout::AnswerKey, _) => print_page(files, layout == Layout::AnswerKey),

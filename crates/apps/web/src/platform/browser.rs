@@ -149,6 +149,10 @@ pub fn store(key: &str, text: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
 }
 
+pub fn unstore(key: &str) {
+    let _no_storage = storage().map(|storage| storage.remove_item(key));
+}
+
 /// The keys in a storage that start with `prefix`.
 pub fn keys_in(storage: Option<Storage>, prefix: &str) -> Vec<String> {
     let Some(storage) = storage else { return Vec::new() };

@@ -49,8 +49,8 @@ async fn ask<T: DeserializeOwned>(kind: &str, files: &[GivenFile]) -> Result<T, 
 
 async fn send(kind: &str, files: &[GivenFile]) -> Result<String, Text> {
     let request = files_request(kind, files).await.ok_or_else(|| Text::new("file-too-many"))?;
-    let (answers, failed) = (Answers::default(), || Text::new("teach-no-worker"));
-    let worker = answers.load("engine.js?files", |data| data.as_string()).await.ok_or_else(failed)?;
+    let (answers, failed) = (Answers::new(), || Text::new("teach-no-worker"));
+    let worker = answers.load("engine.js?files", |data| data.as_string(), |_| ()).await.ok_or_else(failed)?;
     worker.send_value(&request);
     answers.next().await.ok_or_else(failed)
 }

@@ -5,23 +5,33 @@ use std::{cell::RefCell, iter, rc::Rc};
 use gloo::events::EventListener;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent, MutationObserver, MutationObserverInit};
+use yew::{Callback, NodeRef};
 
-/// Moves the focus when an arrow key is pressed: up or down among the elements of `group` that match `selector`.
-pub fn move_focus(event: &KeyboardEvent, group: Option<HtmlElement>, selector: &str) {
-    let Some(group) = group else { return };
-    let Ok(found) = group.query_selector_all(selector) else { return };
-    let items: Vec<HtmlElement> = (0..found.length()).filter_map(|i| found.item(i)?.dyn_into().ok()).collect();
-    let focused = gloo::utils::document().active_element();
-    let Some(at) = items.iter().position(|item| focused.as_ref() == Some(item.as_ref())) else { return };
-    let to = match event.key().as_str() {
-        "ArrowUp" => at.checked_sub(1),
-        "ArrowDown" => Some(at + 1),
-        _ => return,
-    };
-    event.prevent_default();
-    if let Some(item) = to.and_then(|to| items.get(to)) {
-        let _unfocused = item.focus();
-    }
+/// Lets the arrow keys move the focus up and down among the elements of `group` that match `selector`.
+pub fn arrow_keys(group: &NodeRef, selector: &'static str) -> Callback<KeyboardEvent> {
+    let group = group.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let items = find_all(group.cast(), selector);
+        let to = match (event.key().as_str(), focused_among(&items)) {
+            ("ArrowUp", Some(at)) => at.checked_sub(1),
+            ("ArrowDown", Some(at)) => Some(at + 1),
+            _ => return,
+        };
+        event.prevent_default();
+        let _unfocused = to.and_then(|to| items.get(to)).map(HtmlElement::focus);
+    })
+}
+
+/// The elements inside `group` that match `selector`.
+pub fn find_all(group: Option<Element>, selector: &str) -> Vec<HtmlElement> {
+    let Some(found) = group.and_then(|group| group.query_selector_all(selector).ok()) else { return Vec::new() };
+    (0..found.length()).filter_map(|index| found.item(index)?.dyn_into().ok()).collect()
+}
+
+/// The index of the element that has the focus.
+pub fn focused_among(items: &[HtmlElement]) -> Option<usize> {
+    let focused = gloo::utils::document().active_element()?;
+    items.iter().position(|item| **item == focused)
 }
 
 /// Keeps the focus on the page. If the focused element disappears in a redraw or is disabled, the nearest element
@@ -95,7 +105,10 @@ pub fn find(selector: &str) -> Option<HtmlElement> {
 }
 
 pub fn focus(selector: &str) {
-    if let Some(element) = find(selector) {
-        let _unfocused = element.focus();
-    }
+    let _unfocused = find(selector).map(|element| element.focus());
+}
+
+/// Focuses the element behind a ref, if it's there.
+pub fn focus_on(target: &NodeRef) {
+    let _unfocused = target.cast::<HtmlElement>().map(|element| element.focus());
 }

@@ -1,6 +1,6 @@
 //! Points and boxes in CSS pixels.
 
-use core::ops::{Add, Mul, Sub};
+use core::ops::{Add, Sub};
 
 /// A point, or the difference of two points.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -29,20 +29,6 @@ impl Sub for Point {
     }
 }
 
-impl Mul<f64> for Point {
-    type Output = Self;
-    fn mul(self, by: f64) -> Self {
-        point(self.x * by, self.y * by)
-    }
-}
-
-impl Point {
-    /// A point between this one (`fraction` 0) and another (1).
-    pub fn toward(self, other: Self, fraction: f64) -> Self {
-        self + (other - self) * fraction
-    }
-}
-
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Segment {
     pub start: Point,
@@ -52,7 +38,8 @@ pub struct Segment {
 impl Segment {
     /// A point between the start (`fraction` 0) and the end (1).
     pub fn at(&self, fraction: f64) -> Point {
-        self.start.toward(self.end, fraction)
+        let Point { x, y } = self.end - self.start;
+        self.start + point(x * fraction, y * fraction)
     }
 }
 

@@ -4,6 +4,7 @@
 use std::cell::Cell;
 
 use gloo::{events::EventListener, utils::window};
+use quorum_lesson::is_id;
 use quorum_protocol_list::family_of;
 use yew::{hook, use_state_eq};
 
@@ -52,19 +53,12 @@ pub enum Route {
     Missing,
 }
 
-/// Whether a text is a valid ID. IDs are folder names and become part of the paths that the page fetches, so they can't
-/// contain anything else.
-fn is_id(text: &str) -> bool {
-    let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-    !text.is_empty() && text.len() <= 64 && text.chars().all(plain)
-}
-
 fn without_query(text: &str) -> &str {
     text.split('?').next().unwrap_or_default()
 }
 
 impl Route {
-    /// Parses an address, relative to the start page.
+    /// Parses an address, relative to the start page. IDs become part of the paths that the page fetches, so they're checked.
     pub fn parse(address: &str) -> Self {
         let (path, fragment) = address.split_once('#').unwrap_or((address, ""));
         let path = without_query(path).trim_end_matches("index.html").trim_end_matches('/');

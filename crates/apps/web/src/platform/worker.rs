@@ -1,6 +1,9 @@
 //! Runs our WebAssembly programs in web workers.
 
-use std::{cell::RefCell, rc::Rc};
+use std::{
+    cell::{Cell, RefCell},
+    rc::Rc,
+};
 
 use futures_channel::oneshot;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
@@ -70,20 +73,35 @@ impl Worker {
 }
 
 /// Waits for the messages of a worker that answers one request at a time.
-#[derive(Clone, Default)]
-pub struct Answers(Rc<RefCell<Option<oneshot::Sender<String>>>>);
+#[derive(Clone)]
+pub struct Answers<T>(Rc<RefCell<Option<oneshot::Sender<T>>>>);
 
-impl Answers {
-    /// Loads a program, and waits for its first message, which says that it's ready.
-    pub async fn load(&self, loader: &str, read: fn(JsValue) -> Option<String>) -> Option<Worker> {
-        let (receiving, failing) = (self.0.clone(), self.0.clone());
+impl<T: 'static> Answers<T> {
+    pub fn new() -> Self {
+        Self(Rc::default())
+    }
+
+    /// Loads a program, and waits for its first message, which says that it's ready. `on_break` gets the reason if the
+    /// program breaks after that.
+    pub async fn load(&self, loader: &str, read: fn(JsValue) -> Option<T>, on_break: fn(&str)) -> Option<Worker> {
+        let (receiving, failing, is_ready) = (self.0.clone(), self.0.clone(), Rc::new(Cell::new(false)));
+        let was_ready = is_ready.clone();
         let receive = move |message| drop(receiving.take().map(|waiting| waiting.send(message)));
-        let worker = Worker::load(loader, read, receive, move |_| drop(failing.take()))?;
-        self.next().await.and(Some(worker))
+        let fail = move |why: &str| {
+            // Dropping the sender tells the caller that no answer will come.
+            failing.take();
+            if was_ready.get() {
+                on_break(why);
+            }
+        };
+        let worker = Worker::load(loader, read, receive, fail)?;
+        self.next().await?;
+        is_ready.set(true);
+        Some(worker)
     }
 
     /// `None` if the worker breaks, or after [`Answers::give_up`].
-    pub async fn next(&self) -> Option<String> {
+    pub async fn next(&self) -> Option<T> {
         let (sender, message) = oneshot::channel();
         self.0.replace(Some(sender));
         message.await.ok()

@@ -18,12 +18,12 @@ use crate::platform::{
 pub struct Tools {
     protocol: String,
     worker: Option<Worker>,
-    answers: Answers,
+    answers: Answers<String>,
 }
 
 impl Tools {
     pub fn of(protocol: &str) -> Self {
-        Self { protocol: protocol.to_owned(), worker: None, answers: Answers::default() }
+        Self { protocol: protocol.to_owned(), worker: None, answers: Answers::new() }
     }
 
     pub async fn ask<T: DeserializeOwned>(&mut self, request: &ToolRequest) -> Result<T, Text> {
@@ -43,7 +43,7 @@ impl Tools {
     async fn send(&mut self, request: &str) -> Option<String> {
         let worker = match self.worker.take() {
             Some(worker) => worker,
-            None => self.answers.load(&engine::search_script(&self.protocol), read).await?,
+            None => self.answers.load(&engine::search_script(&self.protocol), read, |_| ()).await?,
         };
         worker.send(request);
         let answer = self.answers.next().await?;

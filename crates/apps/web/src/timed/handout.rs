@@ -29,12 +29,10 @@ pub struct PlayedStep {
 }
 
 pub fn handout(files: &LessonFiles, played: &[PlayedStep], with_answers: bool) -> Html {
-    let steps = (1..).zip(&files.lesson.steps).zip(played);
-    steps
-        .filter_map(|((number, step), played)| {
-            Some(draw_step(number, step, files.prose.section(step.id())?, played, with_answers))
-        })
-        .collect()
+    let draw = |((number, step), played): ((u32, &Step), &PlayedStep)| {
+        Some(draw_step(number, step, files.prose.section(step.id())?, played, with_answers))
+    };
+    (1..).zip(&files.lesson.steps).zip(played).filter_map(draw).collect()
 }
 
 /// Opens each step, and plays its solution.

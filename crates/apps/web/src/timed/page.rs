@@ -7,15 +7,16 @@ use quorum_scene::{
     Command, LessonSource, LessonView, TaskView, Text,
     i18n::{ENGLISH, say},
 };
-use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
+use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
 
 use crate::{
     files::{LessonFiles, Terms, Work, use_glossary},
     lesson::{StorageRisk, confirm_start_over, draft_banner, edition_banner, hand_in_dialog},
     platform::{
         Loaded,
+        engine::search_script,
         query::{Layout, use_query},
-        use_translation,
+        set_state, site, use_translation,
     },
     t,
     timed::{
@@ -83,14 +84,10 @@ pub fn TimedLesson(props: &TimedLessonProps) -> Html {
     let confirming = use_state_eq(|| false);
     // How often the lesson was started over.
     let turn = use_state_eq(|| 0_u32);
-    let set_confirming = |wanted: bool| {
-        let confirming = confirming.clone();
-        Callback::from(move |()| confirming.set(wanted))
-    };
+    let confirm = set_state(&confirming);
     let start_over = {
-        let (session, confirming, turn, restart) =
-            (session.clone(), confirming.clone(), turn.clone(), Command::OpenLesson(source(SavedProgress::default())));
-        let work = work.clone();
+        let (session, confirming, turn, work) = (session.clone(), confirming.clone(), turn.clone(), work.clone());
+        let restart = Command::OpenLesson(source(SavedProgress::default()));
         Callback::from(move |()| {
             work.start_over(is_assigned);
             session.jump(restart.clone());
@@ -98,22 +95,11 @@ pub fn TimedLesson(props: &TimedLessonProps) -> Html {
             turn.set(*turn + 1);
         })
     };
-    let no_step = query
-        .step
-        .clone()
-        .filter(|id| !files.steps().contains(&id.as_str()))
-        .map(|id| Text::new("lesson-no-step").with("step", id));
-    let notices: Vec<String> = saved
-        .1
-        .iter()
-        .chain(&not_saved)
-        .chain(&files.in_english)
-        .chain(&files.fault)
-        .chain(&no_step)
-        .chain(scene.iter().flat_map(|scene| &scene.departure))
-        .map(say)
-        .chain(uncounted.then(|| t!("hand-in-uncounted")))
-        .collect();
+    let no_step = query.step.clone().filter(|id| !files.steps().contains(&id.as_str()));
+    let no_step = no_step.map(|id| Text::new("lesson-no-step").with("step", id));
+    let departure = scene.as_ref().and_then(|scene| scene.departure.clone());
+    let notices = [&saved.1, &not_saved, &files.in_english, &files.fault, &no_step, &departure].into_iter().flatten();
+    let notices = Vec::from_iter(notices.map(say).chain(uncounted.then(|| t!("hand-in-uncounted"))));
     let lang = files.in_english.as_ref().map(|_| ENGLISH);
     if let Some(review) = review {
         return review;
@@ -133,12 +119,12 @@ pub fn TimedLesson(props: &TimedLessonProps) -> Html {
     html! {
         <>
             <LessonScreen session={session.clone()} files={files.clone()} prose={text.0.clone()} terms={text.1.clone()} {lang} {banner} {notices} {workshop}
-                saved={saved.clone()} seed={*seed} is_shared={props.run.is_some()} {is_assigned} {has_hand_in} {on_hint} on_forget={set_confirming(true)} turn={*turn} />
+                saved={saved.clone()} seed={*seed} is_shared={props.run.is_some()} {is_assigned} {has_hand_in} {on_hint} on_forget={confirm.reform(|()| true)} turn={*turn} />
             if let Some(lesson) = lesson.filter(|_| session.state.dialog == Some(Dialog::HandIn)) {
                 { hand_in_dialog(files.clone(), work.clone(), lesson.steps, session.opening(None)) }
             }
             if let Some((step, moves)) = challenged { <ChallengeDialog files={files.clone()} {step} {moves} on_close={session.opening(None)} /> }
-            if *confirming { { confirm_start_over(&files.prose.title, &set_confirming(false), &start_over) } }
+            if *confirming { { confirm_start_over(&files.prose.title, &confirm.reform(|()| false), &start_over) } }
         </>
     }
 }
@@ -149,7 +135,7 @@ fn use_stored_attack(files: &LessonFiles, work: &Work, session: &Session, lesson
     let waiting = lesson.filter(|lesson| matches!(lesson.task, TaskView::Fix { is_own_attack: false, .. }));
     let attacked = waiting.and_then(|lesson| files.lesson.attack_of(lesson.step as usize));
     let (work, session) = (work.clone(), session.clone());
-    yew::use_effect_with(attacked.map(|index| files.lesson.steps[index].id().to_owned()), move |step| {
+    use_effect_with(attacked.map(|index| files.lesson.steps[index].id().to_owned()), move |step| {
         if let Some(run) = step.as_ref().and_then(|step| work.get().steps.remove(step)?.run) {
             session.ask(Command::RestoreAttack(run.to_string()));
         }
@@ -161,11 +147,7 @@ fn use_stored_attack(files: &LessonFiles, work: &Work, session: &Session, lesson
 fn use_stored_search(files: &LessonFiles) {
     let searches = |step: &Step| matches!(step.ask, StepTask::Fix { .. } | StepTask::Search { .. });
     let protocol = files.lesson.steps.iter().position(searches).map(|step| files.lesson.scenario_of(step).protocol);
-    yew::use_effect_with(protocol, |protocol| {
-        protocol.iter().for_each(|protocol| {
-            crate::platform::site::store_program(&crate::platform::engine::search_script(protocol))
-        });
-    });
+    use_effect_with(protocol, |protocol| protocol.iter().for_each(|it| site::store_program(&search_script(it))));
 }
 
 /// The lesson's text with glossary terms marked, and these terms. Nothing is marked until the glossary has loaded.

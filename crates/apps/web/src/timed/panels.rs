@@ -35,9 +35,8 @@ pub fn dialog(
         Dialog::Search | Dialog::Ask => Detail::Search { variant, has_goal: open == Dialog::Ask }.draw(session),
         Dialog::Share => Detail::Sharing(lesson).draw(session),
         Dialog::Teach => {
-            let on_tool = session.callback(|session, tool| match tool {
-                Tool::Check => session.opening(Some(Dialog::Check)).emit(()),
-                Tool::Capture => session.opening(Some(Dialog::Capture)).emit(()),
+            let on_tool = session.callback(|session, tool| {
+                session.opening(Some(if tool == Tool::Check { Dialog::Check } else { Dialog::Capture })).emit(());
             });
             teach_dialog(lesson, session.step_id(), on_tool, on_close)
         }

@@ -60,17 +60,13 @@ pub fn use_saving(files: &LessonFiles, lesson: Option<&LessonView>) -> Option<Te
     // The last progress that this tab has seen. Only what's new since then is written, so that progress deleted in
     // another tab stays deleted.
     let seen = use_mut_ref(|| None::<SavedProgress>);
-    let now = lesson.map(progress_in);
-    {
-        let (files, not_saved) = (files.clone(), not_saved.clone());
-        use_effect_with(now, move |now| {
-            let Some(now) = now else { return };
-            let Some(before) = seen.replace(Some(now.clone())) else { return };
-            let saved = save_progress(&files.stored_name(), &files.steps(), now.since(&before));
-            if saved.is_err() && is_first_warning() {
-                not_saved.set(Some(Text::new("progress-not-kept")));
-            }
-        });
-    }
+    let (files, setter) = (files.clone(), not_saved.setter());
+    use_effect_with(lesson.map(progress_in), move |now| {
+        let Some(now) = now else { return };
+        let Some(before) = seen.replace(Some(now.clone())) else { return };
+        if save_progress(&files.stored_name(), &files.steps(), now.since(&before)).is_err() && is_first_warning() {
+            setter.set(Some(Text::new("progress-not-kept")));
+        }
+    });
     (*not_saved).clone()
 }

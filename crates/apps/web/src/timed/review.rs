@@ -8,7 +8,7 @@ use yew::{Callback, Html, hook, html, use_memo, use_state_eq};
 use crate::{
     t,
     timed::widgets::action_button,
-    widgets::{Crumb, Header, draw_code},
+    widgets::{draw_code, plain_page},
 };
 
 /// Returns the code in a recording, and the page to show instead of the run until the reader has agreed to run it.
@@ -18,17 +18,14 @@ pub fn use_review(run: Option<Rc<str>>) -> (Option<Rc<str>>, Option<Html>) {
     let is_accepted = use_state_eq(|| false);
     let page = code.as_ref().filter(|_| !*is_accepted).map(|code| {
         let accept = Callback::from(move |()| is_accepted.set(true));
-        html! {
-            <div class="notice">
-                <Header crumb={None::<Crumb>} />
-                <main>
-                    <h1>{ t!("review-title") }</h1>
-                    <p>{ t!("review-about") }</p>
-                    <p>{ action_button("btn primary", "run-code", None, t!("review-run"), accept) }</p>
-                    { draw_code(code) }
-                </main>
-            </div>
-        }
+        plain_page(html! {
+            <main>
+                <h1>{ t!("review-title") }</h1>
+                <p>{ t!("review-about") }</p>
+                <p>{ action_button("btn primary", "run-code", None, t!("review-run"), accept) }</p>
+                { draw_code(code) }
+            </main>
+        })
     });
     (code, page)
 }

@@ -1,28 +1,19 @@
 //! The bar at the top: the name of the page, and the buttons for the whole page.
 
 use quorum_scene::i18n::Language;
-use web_sys::HtmlSelectElement;
-use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
+use yew::{Callback, Html, Properties, component, html};
 
 use super::{draw_icon, icon::icon_button};
 use crate::{
-    platform::{CurrentLanguage, route::Route, use_theme, use_translation},
+    platform::{CurrentLanguage, field_value, route::Route, use_theme, use_translation},
     t,
 };
-
-/// The name of the page.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Crumb {
-    pub words: String,
-    /// The smaller line that a narrow screen shows below it.
-    pub detail: String,
-}
 
 #[derive(Properties, PartialEq)]
 pub struct HeaderProps {
     /// The name of the page, or `None` on the start page.
     #[prop_or_default]
-    pub crumb: Option<Crumb>,
+    pub crumb: Option<String>,
     /// The page's own buttons.
     #[prop_or_default]
     pub children: Html,
@@ -42,8 +33,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             if let Some(crumb) = &props.crumb {
                 <nav class="crumbs" aria-label={t!("where-you-are")}>
                     <span class="sep wide-only">{ "/" }</span>
-                    <b>{ &crumb.words }</b>
-                    <small>{ &crumb.detail }</small>
+                    <b>{ crumb }</b>
                 </nav>
             }
             <span class="push" />
@@ -89,13 +79,10 @@ pub fn language_chooser(spoken: &CurrentLanguage) -> Html {
             </option>
         }
     };
-    let on_change = choose.reform(|event: Event| {
-        event.target_dyn_into::<HtmlSelectElement>().map_or_else(String::new, |select| select.value())
-    });
     html! {
         <span class="icon-btn language">
             { draw_icon("language") }
-            <select data-action="language" aria-label={t!("language")} title={t!("language")} onchange={on_change}>
+            <select data-action="language" aria-label={t!("language")} title={t!("language")} onchange={choose.reform(field_value)}>
                 { for languages.all.iter().map(option) }
             </select>
         </span>

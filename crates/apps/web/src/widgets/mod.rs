@@ -24,7 +24,7 @@ pub use code::draw_code;
 pub use consistency::{consistency, verdict_table};
 pub use copy_field::{CopyField, embed_code, link_field};
 pub use file_picker::{FilePicker, OpenFiles};
-pub use header::{Crumb, Header, language_chooser, plain_page, search_field, theme_button};
+pub use header::{Header, language_chooser, plain_page, search_field, theme_button};
 pub use icon::{draw_event, draw_glyph, draw_icon, draw_picture, event_icon, face, glyph_id, role_icon, tone_class};
 pub use loading::{alert, when_loaded};
 pub use medal::{Medal, draw_medal};

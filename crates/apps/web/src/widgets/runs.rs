@@ -6,12 +6,11 @@ use quorum_kernel::{CompactSort, Text};
 use quorum_lesson::{BoardRun, PreparedRun};
 use quorum_protocol_list::{board_of, protocols};
 use quorum_scene::{ProtocolView, i18n::say};
-use web_sys::HtmlInputElement;
-use yew::{Callback, Event, Html, Properties, TargetCast, component, html, use_force_update, use_state};
+use yew::{Callback, Event, Html, Properties, component, html, use_force_update, use_state};
 
 use crate::{
     files::KeptRun,
-    platform::{browser::save_text, fetch_text, query::Query, route::Route, use_task, use_translation},
+    platform::{browser::save_text, fetch_text, field_value, query::Query, route::Route, use_task, use_translation},
     t,
     widgets::{FilePicker, Modal, Styled, icon::icon_button, when_loaded},
 };
@@ -47,8 +46,7 @@ pub fn RunsDialog(RunsDialogProps { on_close }: &RunsDialogProps) -> Html {
         let entry = Rc::new((id.clone(), run.clone()));
         let (renamed, exported, deleted, redraw) = (entry.clone(), entry.clone(), deleted.clone(), redraw.clone());
         let rename = move |event: Event| {
-            let name = event.target_unchecked_into::<HtmlInputElement>().value();
-            KeptRun { name, ..renamed.1.clone() }.save(&renamed.0);
+            KeptRun { name: field_value(event), ..renamed.1.clone() }.save(&renamed.0);
             redraw.force_update();
         };
         let delete = move |_| {

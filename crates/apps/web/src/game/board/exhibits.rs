@@ -59,15 +59,10 @@ fn coins(balance: i64, promised: &[i64], is_locked: bool) -> Parts {
     let sum = |sign: i64| promised.iter().filter(|change| change.signum() == sign).sum::<i64>();
     let count = |money: i64| (money / COIN).clamp(0, PIECES_MAX.into());
     let (staying, owned, expected) = (count(balance + sum(-1)), count(balance), count(balance + sum(1)));
-    let coin = |index| {
-        let class = if index < staying {
-            ""
-        } else if index < owned {
-            "leaving"
-        } else {
-            "coming"
-        };
-        html! { <i {class} /> }
+    let coin = |index| match () {
+        () if index < staying => html! { <i class="" /> },
+        () if index < owned => html! { <i class="leaving" /> },
+        () => html! { <i class="coming" /> },
     };
     let picture = html! {
         <>

@@ -27,7 +27,7 @@ use self::{moves::Moves, places::Places};
 use crate::{
     board::{art, envelope, motion::use_motion},
     platform::{
-        browser,
+        browser, distinct,
         query::{Layout, use_query},
         use_translation,
     },
@@ -106,21 +106,10 @@ pub fn Board(BoardProps { screen, press, on_settled, has_details }: &BoardProps)
 
 /// A board that can't be played, for paper.
 pub fn still(frame: &Frame) -> Html {
-    draw(
-        &NodeRef::default(),
-        &Moves {
-            frame,
-            places: &Places::default(),
-            hinted: None,
-            suspects: &[],
-            blocker: None,
-            press: &Callback::noop(),
-            is_twin: false,
-            has_details: false,
-        },
-        false,
-        Html::default(),
-    )
+    let (places, press) = (&Places::default(), &Callback::noop());
+    let moves =
+        Moves { frame, places, hinted: None, suspects: &[], blocker: None, press, is_twin: false, has_details: false };
+    draw(&NodeRef::default(), &moves, false, Html::default())
 }
 
 fn draw(board: &NodeRef, moves: &Moves<'_>, is_formal: bool, footer: Html) -> Html {
@@ -178,12 +167,7 @@ fn two_worlds(moves: &Moves<'_>, twin: &Frame) -> Html {
             </div>
         }
     };
-    let mut places: Vec<&Place> = Vec::new();
-    for offer in &moves.frame.moves {
-        if !places.contains(&&offer.place) {
-            places.push(&offer.place);
-        }
-    }
+    let places = distinct(moves.frame.moves.iter().map(|offer| &offer.place));
     let group = |place: &Place| {
         let thing = match place {
             Place::Node(node) => name(node),

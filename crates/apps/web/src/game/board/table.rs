@@ -35,10 +35,8 @@ fn said(frame: &Frame, node: NodeId) -> Option<String> {
 fn bubble(frame: &Frame, node: NodeId, style: String) -> Option<Html> {
     let words = said(frame, node)?;
     let class = classes!("bubble", remarks_of(frame, node).any(|remark| remark.is_refusal).then_some("refusal"));
-    let key = format!("{node} {words}");
-    Some(
-        html! { <p {key} {class} {style} data-speaker={node.to_string()} aria-hidden="true"><span>{ words }</span></p> },
-    )
+    let (key, speaker) = (format!("{node} {words}"), node.to_string());
+    Some(html! { <p {key} {class} {style} data-speaker={speaker} aria-hidden="true"><span>{ words }</span></p> })
 }
 
 /// A node's fault, and the word for it.

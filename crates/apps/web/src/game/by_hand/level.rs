@@ -8,13 +8,12 @@ use quorum_board::{
 };
 use quorum_kernel::Text;
 use quorum_lesson::prose::plain;
-use web_sys::HtmlSelectElement;
-use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with, use_mut_ref};
+use yew::{Event, Html, Properties, component, html, use_effect_with, use_mut_ref};
 
 use super::{state::OpenRun, verbs::budgets};
 use crate::{
     game::BoardProgram,
-    platform::{Loaded, use_task, use_translation},
+    platform::{Loaded, field_value, use_task, use_translation},
     t,
     teach::editor::{NewLevel, Sharing, verdict},
     widgets::{Styled, when_loaded},
@@ -95,7 +94,7 @@ fn goal_list(open: &OpenRun, nth: usize, suggested: &Rc<RefCell<Verbs>>) -> Html
     let option = |(level, words): &(Level, String)| html! { <option value={level.id.clone()} selected={chosen == Some(&level.id)}>{ words }</option> };
     let options = Vec::from_iter(all.iter().map(option));
     let onchange = open.on(move |run, event: Event| {
-        let id = event.target_unchecked_into::<HtmlSelectElement>().value();
+        let id = field_value(event);
         let new = all.iter().find(|(level, _)| level.id == id).map(|(level, _)| level);
         run.question.goals.truncate(nth);
         run.question.goals.extend(new.map(|level| level.id.clone()));

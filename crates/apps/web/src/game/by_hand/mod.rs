@@ -30,7 +30,7 @@ use crate::{
     platform::{
         Loaded,
         query::{Query, use_query},
-        use_task, use_title, use_translation,
+        set_state, use_task, use_title, use_translation,
     },
     t,
     widgets::{
@@ -148,14 +148,11 @@ fn ByHand(ByHandProps { files, game, first, kept }: &ByHandProps) -> Html {
         Tab::Verbs => verbs::switches(&open, screen.as_deref()),
         Tab::Level => level::panel(open.clone(), screen.clone()),
     };
-    let setter = overlay.setter();
-    let show = Callback::from(move |overlay| setter.set(overlay));
-    let (on_close, setter) = (show.reform(|()| None), filmed.setter());
+    let show = set_state(&overlay);
+    let on_close = show.reform(|()| None);
     let dialog = overlay.map(|overlay| match overlay {
         Overlay::Runs => html! { <Styled file="details.css"><RunsDialog {on_close} /></Styled> },
-        Overlay::Share => {
-            html! { <ShareRun open={open.clone()} on_frame={move |screen| setter.set(screen)} {on_close} /> }
-        }
+        Overlay::Share => html! { <ShareRun open={open.clone()} on_frame={set_state(&filmed)} {on_close} /> },
     });
     let board = match ((*filmed).clone().or(screen), problem) {
         (_, Some(why)) => html! { <div class="playfield" role="alert"><p>{ say(&why) }</p></div> },

@@ -99,11 +99,8 @@ async fn draw(open: &OpenRun, format: &str, board: &Borrowed) -> Option<()> {
         let position = Level { verbs: Default::default(), ..moment.position() };
         let mut screen = program.screen(Request::Show(Box::new(((*open.game).clone(), position)))).await.ok()?;
         let mut frame = screen.frames.pop()?;
-        frame.last_move = run
-            .captions
-            .get(&at)
-            .map(|words| Text::new("picture-value").with("value", words.as_str()))
-            .or(frame.last_move);
+        let caption = run.captions.get(&at).map(|words| Text::new("picture-value").with("value", words.as_str()));
+        frame.last_move = caption.or(frame.last_move);
         board.0.emit(Some(Rc::new(Screen { frames: vec![frame], ..screen })));
         let ms = if run.captions.contains_key(&at) || at == end { CAPTION_MS } else { MOVE_MS };
         JsFuture::from(film.add(ms)).await.ok()?;

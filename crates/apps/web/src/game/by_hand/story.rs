@@ -2,11 +2,11 @@
 
 use gloo::timers::callback::Timeout;
 use quorum_lesson::BoardRun;
-use web_sys::HtmlInputElement;
-use yew::{Callback, Html, InputEvent, Properties, TargetCast, component, html, use_effect_with, use_state_eq};
+use yew::{Callback, Html, InputEvent, Properties, component, html, use_effect_with, use_state_eq};
 
 use super::state::OpenRun;
 use crate::{
+    platform::field_value,
     t,
     widgets::{draw_icon, time_slider},
 };
@@ -14,18 +14,13 @@ use crate::{
 /// How long a move is shown while the run plays, in milliseconds.
 const MOVE_MS: u32 = 1_100;
 
-fn typed(event: InputEvent) -> String {
-    // A text area has the same property.
-    event.target_unchecked_into::<HtmlInputElement>().value()
-}
-
 pub fn heading(open: &OpenRun, is_embedded: bool) -> Html {
     let run = &open.run;
     if is_embedded {
         return html! { <div class="talk" aria-live="polite"><div><h1 class="aim">{ &run.name }</h1><p>{ run.captions.get(&run.at).cloned() }</p></div></div> };
     }
-    let rename = open.on(|run, event| run.name = typed(event));
-    let write = open.on(|run, event| match typed(event) {
+    let rename = open.on(|run, event: InputEvent| run.name = field_value(event));
+    let write = open.on(|run, event: InputEvent| match field_value(event) {
         words if words.is_empty() => drop(run.captions.remove(&run.at)),
         words => drop(run.captions.insert(run.at, words)),
     });
@@ -67,14 +62,11 @@ pub fn Transport(TransportProps { open }: &TransportProps) -> Html {
         })
     };
     let next_stop = |from: usize| open.run.captions.range(from + 1..).next().map_or(end, |(at, _)| *at);
+    let beginning = open.run.captions.keys().next().copied().filter(|first| *first < end).unwrap_or(0);
     let (icon, words, play) = match () {
         () if is_playing => ("pause", t!("pause"), go(at, None)),
         () if at < end => ("play", t!("play"), go(at + 1, Some(next_stop(at)))),
-        () => (
-            "first",
-            t!("to-start"),
-            go(open.run.captions.keys().next().copied().filter(|first| *first < end).unwrap_or(0), None),
-        ),
+        () => ("first", t!("to-start"), go(beginning, None)),
     };
     html! {
         <div class="dock">

@@ -9,10 +9,6 @@ use crate::{
     teach::levels::{Budgets, offered_verbs, verb_words},
 };
 
-fn offered(open: &OpenRun) -> Vec<&str> {
-    offered_verbs(&open.game, &open.run)
-}
-
 /// A switch for each verb of the sandbox.
 pub fn switches(open: &OpenRun, screen: Option<&Screen>) -> Html {
     let switch = |verb: &str| {
@@ -23,16 +19,11 @@ pub fn switches(open: &OpenRun, screen: Option<&Screen>) -> Html {
         });
         html! { <label key={verb} class="switch"><input type="checkbox" data-verb-switch={verb.to_owned()} checked={is_on} {onchange} />{ verb_words(verb, screen) }</label> }
     };
-    html! { <><p>{ t!("runs-verbs-about") }</p><div class="verb-list">{ for offered(open).into_iter().map(switch) }</div></> }
+    html! { <><p>{ t!("runs-verbs-about") }</p><div class="verb-list">{ for offered_verbs(&open.game, &open.run).into_iter().map(switch) }</div></> }
 }
 
 /// The level's verbs with their budgets.
 pub fn budgets(open: &OpenRun, screen: Option<&Screen>) -> Html {
-    let budgets = Budgets {
-        verbs: &open.run.question.verbs,
-        offered: &offered(open),
-        screen,
-        on_change: open.on(|run, verbs| run.question.verbs = verbs),
-    };
-    budgets.draw()
+    let (verbs, offered) = (&open.run.question.verbs, &offered_verbs(&open.game, &open.run));
+    Budgets { verbs, offered, screen, on_change: open.on(|run, verbs| run.question.verbs = verbs) }.draw()
 }

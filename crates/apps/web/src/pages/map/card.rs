@@ -3,7 +3,6 @@
 use quorum_kernel::{Arg, Text};
 use quorum_lesson::Summary;
 use quorum_scene::i18n::{ENGLISH, say};
-use web_sys::HtmlElement;
 use yew::{
     Callback, Html, NodeRef, Properties, UseStateHandle, classes, component, html, use_effect_with, use_node_ref,
     use_state,
@@ -12,7 +11,7 @@ use yew::{
 use super::plan::{LessonStatus, Stop};
 use crate::{
     files::{DeletedProgress, forget_progress, restore_progress},
-    platform::{Loaded, route::Route, use_translation},
+    platform::{focus_on, route::Route, use_translation},
     t,
     widgets::{draw_icon, draw_medal, draw_picture},
 };
@@ -62,16 +61,13 @@ pub fn LessonCard(props: &LessonCardProps) -> Html {
     let button = button_ref.clone();
     // The new button gets the focus, because the one that was pressed is gone.
     use_effect_with(undo.presses, move |presses| {
-        if let Some(button) = button.cast::<HtmlElement>().filter(|_| *presses > 0) {
-            let _unfocused = button.focus();
+        if *presses > 0 {
+            focus_on(&button);
         }
     });
     let summary = match &stop.summary {
-        Loaded::Ready(summary) => summary,
-        Loaded::Loading => {
-            return html! { <li class="track waiting" data-card={stop.id.clone()}><h4>{ &stop.id }</h4></li> };
-        }
-        Loaded::Failed(why) => return broken(&stop.id, &say(why)),
+        Ok(summary) => summary,
+        Err(why) => return broken(&stop.id, &say(why)),
     };
     let quoted = |title: &String| Arg::from(Text::new("in-quotes").with("words", title.as_str()));
     let after = (!props.after.is_empty())

@@ -6,14 +6,13 @@ use quorum_lesson::{Curriculum, SavedProgress, Summary, Track, UnitMap};
 use crate::{
     files::{EarlierProgress, chosen_track, earlier_progress, load_progress, stored_name},
     pages::catalog::CatalogUnit,
-    platform::Loaded,
     widgets::Medal,
 };
 
 /// How far the learner is in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LessonStatus {
-    /// The lesson is still loading, or it's broken.
+    /// The lesson is broken.
     Unknown,
     /// Not started.
     Open,
@@ -29,8 +28,8 @@ pub struct Stop {
     pub id: String,
     /// The index of its unit.
     pub unit: usize,
-    /// Its summary, once it has loaded.
-    pub summary: Loaded<Summary>,
+    /// Its summary, or the reason why it can't be loaded.
+    pub summary: Result<Summary, Text>,
     /// The saved progress, or the reason why it can't be read.
     pub saved: Result<SavedProgress, Text>,
     pub earlier: Option<EarlierProgress>,
@@ -43,10 +42,10 @@ pub struct Stop {
 impl Stop {
     /// Its summary, if it has loaded.
     pub fn ready(&self) -> Option<&Summary> {
-        self.summary.ready()
+        self.summary.as_ref().ok()
     }
 
-    /// Its title, or its ID until the title has loaded.
+    /// Its title, or its ID if it's broken.
     pub fn title(&self) -> &str {
         self.ready().map_or(&self.id, |summary| &summary.title)
     }
@@ -58,7 +57,7 @@ impl Stop {
 
     /// Whether its files or its saved progress can't be read.
     pub fn has_problem(&self) -> bool {
-        self.saved.is_err() || matches!(self.summary, Loaded::Failed(_))
+        self.saved.is_err() || self.summary.is_err()
     }
 
     /// The names under which the progress in each of its editions is stored.
@@ -150,16 +149,16 @@ impl Plan {
     }
 }
 
-fn stop(unit: usize, id: &str, summary: &Loaded<Summary>) -> Stop {
+fn stop(unit: usize, id: &str, summary: &Result<Summary, Text>) -> Stop {
     let (saved, earlier, status) = match summary {
-        Loaded::Ready(summary) => {
+        Ok(summary) => {
             let (steps, editions) = (summary.step_ids(), &summary.earlier_editions);
             let (saved, earlier) =
                 (load_progress(&stored_name(id, editions.len() + 1), &steps), earlier_progress(id, editions));
             let status = status(&saved.clone().unwrap_or_default(), &steps, &summary.pars, earlier);
             (saved, earlier, status)
         }
-        Loaded::Loading | Loaded::Failed(_) => (Ok(SavedProgress::default()), None, LessonStatus::Unknown),
+        Err(_) => (Ok(SavedProgress::default()), None, LessonStatus::Unknown),
     };
     Stop { id: id.to_owned(), unit, summary: summary.clone(), saved, earlier, status, requires: Vec::new() }
 }

@@ -20,10 +20,10 @@ use super::{
 };
 use crate::{
     files::{LessonFiles, LessonOrigin},
-    platform::{Loaded, query::use_query, route::Route, site, use_task, use_translation},
+    platform::{Loaded, query::use_query, route::Route, set_state, site, use_task, use_translation},
     t,
     teach::{Assignment, download_button},
-    widgets::{Crumb, Header, Modal},
+    widgets::{Header, Modal},
 };
 
 /// What the preview shows: a lesson, and the ID of a step.
@@ -66,15 +66,14 @@ pub fn Desk(props: &DeskProps) -> Html {
         Ok::<_, Text>(language.iter().fold(files, LessonFiles::in_language))
     });
     let (is_assigning, is_previewing) = (use_state_eq(|| false), use_state_eq(|| false));
-    let (assign, flip, was_previewing) = (is_assigning.setter(), is_previewing.setter(), *is_previewing);
-    let assign = Callback::from(move |is_open| assign.set(is_open));
+    let (assign, flip, was_previewing) = (set_state(&is_assigning), is_previewing.setter(), *is_previewing);
     let texts = Vec::from_iter(written().map(|it| (it.code.clone(), it.name.clone())));
     let (can_undo, can_redo) = editor.can_go();
     let title = editor.text(&Spot::Title(String::new()));
     html! {
         <div class="desk" data-previewing={is_previewing.to_string()}>
             <link rel="stylesheet" href={site::program_file("editor.css")} />
-            <Header crumb={Crumb { words: title, detail: String::new() }}>
+            <Header crumb={title}>
                 { editor.icon_button(("undo", "undo"), t!("editor-undo"), can_undo, |editor| editor.go(true)) }
                 { editor.icon_button(("redo", "undo"), t!("editor-redo"), can_redo, |editor| editor.go(false)) }
                 <button class="btn small flip" data-action="preview" aria-pressed={is_previewing.to_string()} onclick={move |_| flip.set(!was_previewing)}>{ t!("editor-preview") }</button>

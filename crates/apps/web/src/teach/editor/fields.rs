@@ -1,14 +1,14 @@
 //! The controls of the editor's forms.
 
 use serde_json::Value;
-use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
-use yew::{
-    AttrValue, Callback, Event, Html, InputEvent, MouseEvent, Properties, TargetCast, component, html, use_effect,
-    use_node_ref,
-};
+use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
+use yew::{AttrValue, Callback, Event, Html, MouseEvent, Properties, component, html, use_effect, use_node_ref};
 
 use super::{markdown::Spot, state::Editor};
-use crate::widgets::draw_icon;
+use crate::{
+    platform::{chosen_index, field_value},
+    widgets::draw_icon,
+};
 
 /// The longest text in one field, in characters.
 const TEXT_MAX: u32 = 20_000;
@@ -36,7 +36,7 @@ pub fn TextField(TextFieldProps { name, label, text, line, on_input }: &TextFiel
             field.cast::<HtmlTextAreaElement>().iter().for_each(|field| field.set_value(&text));
         }
     });
-    let oninput = on_input.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let oninput = on_input.reform(field_value);
     let maxlength = line.unwrap_or(TEXT_MAX).to_string();
     html! {
         <label class="field">{ label }
@@ -67,8 +67,7 @@ fn List(ListProps { name, label, options, chosen, on_choose }: &ListProps) -> Ht
     let place = use_node_ref();
     let (list, index) = (place.clone(), *chosen as i32);
     use_effect(move || list.cast::<HtmlSelectElement>().iter().for_each(|list| list.set_selected_index(index)));
-    let onchange =
-        on_choose.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize);
+    let onchange = on_choose.reform(chosen_index);
     html! { <label class="field">{ label }<select ref={place} {name} {onchange}>{ for options.iter().map(|words| html! { <option>{ words }</option> }) }</select></label> }
 }
 

@@ -20,12 +20,10 @@ const STAKES_MAX: usize = 3;
 pub fn lesson_form(editor: &Editor, choices: &Choices) -> Html {
     let draft = editor.draft();
     let minutes = [2, 3, 5, 8, 10, 15, 20, 30, 45, 60].map(|n| (json!(n), n.to_string())).to_vec();
-    let minutes = editor.list(
-        ("minutes", t!("editor-minutes")),
-        (draft.get("/minutes").clone(), draft.get("/minutes").to_string()),
-        minutes,
-        |editor, minutes| editor.edit(|draft| draft.set("/minutes", minutes)),
-    );
+    let current = (draft.get("/minutes").clone(), draft.get("/minutes").to_string());
+    let minutes = editor.list(("minutes", t!("editor-minutes")), current, minutes, |editor, minutes| {
+        editor.edit(|draft| draft.set("/minutes", minutes))
+    });
     let file = |(name, lines): (&String, &Value)| {
         let text = Vec::from_iter(lines.as_array().into_iter().flatten().filter_map(Value::as_str)).join("\n");
         let path = format!("/files/{name}");
@@ -112,15 +110,10 @@ fn show(draft: &mut Draft, path: &str, fact: &Value) {
 fn stakes(editor: &Editor, choices: &Choices) -> Html {
     let draft = editor.draft();
     let stake = |(index, stake): (usize, &Value)| {
-        let (path, name) = (format!("/stakes/{index}"), |id: &Value| {
-            Spot::Name(String::new(), id.as_str().unwrap_or_default().to_owned())
-        });
-        let facts = choices
-            .facts
-            .iter()
-            .map(|fact| (json!(fact), fact.clone()))
-            .chain([(Value::Null, t!("editor-stake-cases"))])
-            .collect();
+        let path = format!("/stakes/{index}");
+        let name = |id: &Value| Spot::Name(String::new(), id.as_str().unwrap_or_default().to_owned());
+        let facts = choices.facts.iter().map(|fact| (json!(fact), fact.clone()));
+        let facts = facts.chain([(Value::Null, t!("editor-stake-cases"))]).collect();
         let styles = vec![
             (Value::Null, t!("editor-style-value")),
             (json!("count"), t!("editor-style-count")),

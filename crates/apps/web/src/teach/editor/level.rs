@@ -1,8 +1,7 @@
 //! Turns a position from the sandbox into a level, in a lesson of its own or in a draft.
 
 use quorum_board::format::{Level, Sheet, SheetRule};
-use quorum_kernel::CompactCollect;
-use quorum_kernel::{CompactSort, Text};
+use quorum_kernel::{CompactCollect, CompactSort, Text};
 use quorum_lesson::{BoardRun, Bundle, FORMAT, Lesson};
 use serde_json::{Value, json};
 
@@ -60,16 +59,14 @@ impl NewLevel {
         });
         let names =
             empty.texts.iter().map(|(language, text)| (language.clone(), text.names(&run.step))).compact_collect();
-        for text in empty.texts.values_mut() {
-            text.keep_section(lesson.sheet_id()?);
-            if lesson.sheet_id() != Some(SHEET) {
-                text.copy_section(lesson.sheet_id()?, SHEET);
-                text.keep_section(SHEET);
-            }
-        }
-        let text =
-            LevelText { title: run.name.clone(), story: run.question.story.clone(), goal: run.question.goal.clone() };
+        let (sheet_id, question) = (lesson.sheet_id()?, &run.question);
+        let text = LevelText { title: run.name.clone(), story: question.story.clone(), goal: question.goal.clone() };
         for markdown in empty.texts.values_mut() {
+            markdown.keep_section(sheet_id);
+            if sheet_id != SHEET {
+                markdown.copy_section(sheet_id, SHEET);
+                markdown.keep_section(SHEET);
+            }
             markdown.set(&Spot::Title(String::new()), &as_markdown(&text.title));
             markdown.set(&Spot::Intro(String::new()), &as_markdown(&text.goal));
         }

@@ -2,7 +2,7 @@
 
 use std::{rc::Rc, sync::Arc};
 
-use quorum_kernel::Text;
+use quorum_kernel::{CompactSort, Text};
 use quorum_lesson::{
     Bundle, CapturedStep, Lesson, Step, ToolRequest,
     author::{Answer, Work},
@@ -32,9 +32,7 @@ pub(super) fn new_id() -> String {
 pub(super) fn drafts(language: &str) -> Vec<(String, Draft)> {
     let all = draft_ids().into_iter().filter_map(|id| Draft::open(&load_draft(&id)?));
     let mut all = Vec::from_iter(all.map(|draft| (draft.text(language).get(&Spot::Title(String::new())), draft)));
-    quorum_kernel::CompactSort::compact_sort_by_key(&mut all[..], |(title, draft)| {
-        (title.clone(), draft.id().to_owned())
-    });
+    all[..].compact_sort_by_key(|(title, draft)| (title.clone(), draft.id().to_owned()));
     all
 }
 

@@ -1,14 +1,13 @@
 //! What the grading page says about the roster, and about the file for Canvas or Moodle.
 
 use quorum_scene::{Assignment, Import, Roster, i18n::say};
-use web_sys::HtmlSelectElement;
-use yew::{Callback, Event, Html, TargetCast, html};
+use yew::{Callback, Html, html};
 
-use crate::t;
+use crate::{platform::field_value, t};
 
 /// Chooses the column in Canvas's gradebook. `on_choose` gets its title, or an empty text for none.
 pub fn assignment_field(roster: &Roster, chosen: Option<&Assignment>, on_choose: &Callback<String>) -> Html {
-    let onchange = on_choose.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+    let onchange = on_choose.reform(field_value);
     let option = |one: &Assignment| {
         html! { <option value={one.title.clone()} selected={chosen == Some(one)}>{ &one.title }</option> }
     };

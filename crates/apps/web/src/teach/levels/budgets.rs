@@ -1,11 +1,10 @@
 //! The fields for a level's verbs.
 
 use quorum_board::{Screen, format::Verbs};
-use web_sys::HtmlSelectElement;
-use yew::{Callback, Event, Html, TargetCast, html};
+use yew::{Callback, Event, Html, html};
 
 use super::verb_words;
-use crate::t;
+use crate::{platform::field_value, t};
 
 /// The most that a budget can be set to.
 const BUDGET_MAX: u8 = 9;
@@ -61,7 +60,7 @@ impl Budgets<'_> {
         let verbs = self.verbs.clone();
         self.on_change.reform(move |event: Event| {
             let mut verbs = verbs.clone();
-            change(&mut verbs, event.target_unchecked_into::<HtmlSelectElement>().value());
+            change(&mut verbs, field_value(event));
             verbs
         })
     }

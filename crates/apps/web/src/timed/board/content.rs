@@ -52,11 +52,8 @@ pub fn of_node(scene: &Scene, node: &NodeView) -> Content {
         content.slots.clone_from(&node.slots);
     }
     let has_facts = !content.shelves.is_empty();
-    if let Some(badge) = node
-        .badge
-        .as_ref()
-        .filter(|_| !has_facts && cards.picture.is_none() && matches!(scene.arrangement, Arrangement::Circle))
-    {
+    let is_bare = !has_facts && cards.picture.is_none() && matches!(scene.arrangement, Arrangement::Circle);
+    if let Some(badge) = node.badge.as_ref().filter(|_| is_bare) {
         content.shelves.push(Shelf::plain(vec![Thing::saying(say(badge))]));
     }
     if let Arrangement::Ring(holders) | Arrangement::Buckets(holders) = &scene.arrangement
@@ -85,11 +82,10 @@ pub fn of_node(scene: &Scene, node: &NodeView) -> Content {
     if has_facts {
         content.status = content.status.as_deref().map(first_phrase);
     }
-    let tally =
-        scene.tallies.iter().find(|tally| tally.node == node.id).map(|tally| {
-            (tally.votes.iter().filter(|vote| vote.state == VoteState::Given).count(), tally.needed as usize)
-        });
-    content.count = content.count.or(tally);
+    if let Some(tally) = scene.tallies.iter().find(|tally| tally.node == node.id) {
+        let given = tally.votes.iter().filter(|vote| vote.state == VoteState::Given).count();
+        content.count.get_or_insert((given, tally.needed as usize));
+    }
     content.timer = node.timers.iter().filter(|timer| !is_hidden(scene, &timer.name)).find_map(|timer| {
         let name = fill(format!("{}-card-timer-{}", cards.texts, timer.name), &[])?;
         Some((name, Period { from: timer.set_us as f64, to: timer.due_us as f64 }))
@@ -121,12 +117,8 @@ fn facts(scene: &Scene, cards: &CardsView, node: &NodeView) -> Vec<Shelf> {
         let own = own.iter().filter(|_| scene.scenario.program.is_some() && !node.id.is_client());
         let own = own.filter(|field| field.name != "log" || node.slots.is_empty()).map(|field| {
             let words = format!("{}: {}", field.name, field_text(field));
-            Thing::saying(
-                words
-                    .char_indices()
-                    .nth(FIELD_CHARS_MAX)
-                    .map_or(words.clone(), |(end, _)| format!("{}…", &words[..end])),
-            )
+            let end = words.char_indices().nth(FIELD_CHARS_MAX);
+            Thing::saying(end.map_or(words.clone(), |(end, _)| format!("{}…", &words[..end])))
         });
         let mut things: Vec<Thing> = Vec::new();
         // Some protocols keep a copy of their disk in memory.
@@ -194,16 +186,12 @@ fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: No
             let facts = || content.shelves.iter().flat_map(|shelf| &shelf.things);
             let is_new = |item: &&Item| !facts().any(|fact| fact.id.split(' ').any(|value| value == item.value));
             let heard = (!speakers.contains(voter)).then_some("picture-heard");
-            let things = [(&voter.bubble, heard), (&voter.decision, Some("picture-decided"))].into_iter().filter_map(
-                |(item, verb)| {
-                    let thing = thing(item.as_ref().filter(is_new)?);
-                    Some(Thing {
-                        detail: thing.detail.clone().or_else(|| verb.map(|verb| say(&Text::new(verb)))),
-                        ..thing
-                    })
-                },
-            );
-            (&voter.status, things.collect())
+            let said = |(item, verb): (&Option<Item>, Option<&str>)| {
+                let thing = thing(item.as_ref().filter(is_new)?);
+                Some(Thing { detail: thing.detail.or_else(|| verb.map(|verb| say(&Text::new(verb)))), ..thing })
+            };
+            let items = [(&voter.bubble, heard), (&voter.decision, Some("picture-decided"))];
+            (&voter.status, items.into_iter().filter_map(said).collect())
         }
         Picture::Clocks(clocks) => {
             let row = clocks.rows.iter().find(|row| row.node == node)?;
@@ -217,10 +205,8 @@ fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: No
                 let expires = from < to && u64::from(*to) < now_ms + u64::from(clocks.after);
                 // All bars have the same scale.
                 let [from, to] = [f64::from(*to) - f64::from(clocks.after), f64::from(*to)].map(|ms| 1_000.0 * ms);
-                Thing {
-                    lease: expires.then(|| html! { <Drain period={Period { from, to }} counts=true /> }),
-                    ..thing(item)
-                }
+                let lease = expires.then(|| html! { <Drain period={Period { from, to }} counts=true /> });
+                Thing { lease, ..thing(item) }
             });
             (&row.status, things.collect())
         }

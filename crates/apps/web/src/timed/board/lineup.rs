@@ -30,18 +30,9 @@ pub fn lineup(floor: &FloorProps, nodes: &[NodeId], note: &dyn Fn(NodeId) -> Not
             NodeStatus::Paused => (Some(Fault::Frozen), t!("screen-frozen")),
             NodeStatus::Up => (None, words),
         };
-        let verbs = PlacedMove::on(&floor.moves, Some(id)).into_iter().collect();
-        Seat {
-            mood,
-            expression,
-            fault,
-            class,
-            line: html! { <span>{ words }</span> },
-            verbs,
-            body: floor.tap_on(id),
-            ..Seat::new(id)
-        }
-        .draw()
+        let (verbs, body) = (PlacedMove::on(&floor.moves, Some(id)).into_iter().collect(), floor.tap_on(id));
+        let line = html! { <span>{ words }</span> };
+        Seat { mood, expression, fault, class, line, verbs, body, ..Seat::new(id) }.draw()
     });
     html! { if !nodes.is_empty() { <div class="lineup">{ for seats }</div> } }
 }

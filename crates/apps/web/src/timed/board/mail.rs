@@ -157,11 +157,8 @@ impl<'a> Mail<'a> {
             (_, Some(deliver)) => (t!("board-deliver-to", node = flight.to), None, on_single_click(deliver)),
             (None, None) => {
                 let selection = Selection::Message(flight.id.clone());
-                (
-                    t!("screen-letter-to", node = flight.to),
-                    Some(is_in_hand.to_string()),
-                    on_select.reform(move |_| selection.clone()),
-                )
+                let select = on_select.reform(move |_| selection.clone());
+                (t!("screen-letter-to", node = flight.to), Some(is_in_hand.to_string()), select)
             }
         };
         let about = t!("screen-letter", from = flight.from, to = flight.to, words = envelope.words.as_str());

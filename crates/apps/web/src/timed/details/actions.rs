@@ -3,12 +3,11 @@
 
 use quorum_kernel::{CompactSort, NodeId};
 use quorum_scene::{ActionView, Availability, i18n::say};
-use web_sys::KeyboardEvent;
 use yew::{Callback, Html, component, html, use_node_ref, use_state_eq};
 
 use super::events::{filter_field, tab_index};
 use crate::{
-    platform::move_focus,
+    platform::{arrow_keys, edit_state, set_state},
     t,
     timed::run::{RunProps, Session},
     widgets::draw_event,
@@ -32,26 +31,16 @@ pub fn Actions(RunProps { session, scene }: &RunProps) -> Html {
     };
     let shown: Vec<&ActionView> = actions.iter().filter(is_shown).collect();
     let rare = actions.iter().filter(|action| action.rare).count();
-    let toggle = {
-        let unfolded = unfolded.clone();
-        move |_| unfolded.set(!*unfolded)
-    };
+    let toggle = edit_state(&unfolded, |unfolded, _| *unfolded = !*unfolded);
     let groups = groups(&shown);
     let rows: Vec<&ActionView> = groups.iter().flat_map(|(_, members)| members.iter().copied()).collect();
     let place = |label: &str| rows.iter().position(|action| action.label == label);
     // Tab enters the list at the row that last had the focus. If that row is gone, it enters at the same place.
     let entry_place = place(&entry.0).unwrap_or(entry.1).min(rows.len().saturating_sub(1));
     let row = |action: &&ActionView| {
-        let place = place(&action.label).unwrap_or_default();
-        let enter = {
-            let (entry, label) = (entry.clone(), action.label.clone());
-            Callback::from(move |()| entry.set((label.clone(), place)))
-        };
+        let (place, label) = (place(&action.label).unwrap_or_default(), action.label.clone());
+        let enter = set_state(&entry).reform(move |()| (label.clone(), place));
         row(action, place == entry_place, enter, on_action.clone())
-    };
-    let on_arrow_key = {
-        let list = list.clone();
-        move |event: KeyboardEvent| move_focus(&event, list.cast(), "button")
     };
     let possible = shown.iter().filter(|action| !matches!(action.availability, Availability::No(_))).count();
     html! {
@@ -64,7 +53,7 @@ pub fn Actions(RunProps { session, scene }: &RunProps) -> Html {
                 }
                 if actions.len() > FILTER_FROM { { filter_field(&filter, t!("filter-actions")) } }
             </h2>
-            <div class="action-groups" ref={list} onkeydown={on_arrow_key}>
+            <div class="action-groups" ref={&list} onkeydown={arrow_keys(&list, "button")}>
                 { for groups.iter().map(|(group, members)| html! {
                     <div class="action-group" key={group.key()} role="group" aria-label={group.words()} data-group={group.key()}>
                         <h3>{ group.words() }</h3>
@@ -145,11 +134,7 @@ fn row(action: &ActionView, entry: bool, enter: Callback<()>, on_action: Callbac
     };
     let forbidden = matches!(action.availability, Availability::No(_));
     let label = action.label.clone();
-    let onclick = move |_| {
-        if !forbidden {
-            on_action.emit(label.clone());
-        }
-    };
+    let onclick = (!forbidden).then(|| on_action.reform(move |_| label.clone()));
     html! {
         <button key={action.label.clone()} {class} tabindex={tab_index(entry)} data-choice={action.label.clone()}
             aria-disabled={forbidden.then_some("true")} {onclick} onfocus={enter.reform(|_| ())}>

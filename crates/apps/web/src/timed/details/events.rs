@@ -2,14 +2,11 @@
 
 use quorum_scene::{CausalRole, Command, EventView, NextView, Scene};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, EventTarget, FocusEvent, HtmlInputElement, KeyboardEvent, MouseEvent};
-use yew::{
-    Callback, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_effect_with, use_node_ref,
-    use_state_eq,
-};
+use web_sys::{Element, EventTarget, FocusEvent, MouseEvent};
+use yew::{Callback, Html, Properties, UseStateHandle, component, html, use_effect_with, use_node_ref, use_state_eq};
 
 use crate::{
-    platform::{move_focus, use_stable},
+    platform::{arrow_keys, field_value, set_state, use_stable},
     t,
     timed::{
         run::{
@@ -39,10 +36,8 @@ pub fn Events(RunProps { session, scene }: &RunProps) -> Html {
     let (pointed, focused) = (use_state_eq(|| None::<u32>), use_state_eq(|| None::<u32>));
     let list = use_node_ref();
     let at = scene.events.iter().rfind(|event| event.at_cursor).map_or(0, |event| event.index);
-    {
-        let list = list.clone();
-        use_effect_with((at, due.len()), move |_| crate::platform::browser::keep_in_view(list.get(), ".at"));
-    }
+    let scrolled = list.clone();
+    use_effect_with((at, due.len()), move |_| crate::platform::browser::keep_in_view(scrolled.get(), ".at"));
     // Most rows stay the same after an event, and are then not rendered again.
     let on_seek = use_stable(session.callback(|session, event| session.jump(Command::Seek { event })));
     let on_ask = use_stable(session.callback(Session::ask_about));
@@ -62,25 +57,17 @@ pub fn Events(RunProps { session, scene }: &RunProps) -> Html {
     let soonest = next.first().filter(|_| at_cursor.is_none()).map(|next| next.label.clone());
     let latest = events.last().filter(|_| soonest.is_none()).map(|event| event.index);
     let entry = at_cursor.or(latest);
-    // One listener for all rows: there are more than a hundred, and they change with every event.
-    let note_row = |rows: &UseStateHandle<Option<u32>>| {
-        let rows = rows.clone();
-        Callback::from(move |target: Option<EventTarget>| rows.set(row_of(target)))
-    };
     let shows_past = events.iter().any(|event| event.causal_role.is_some());
-    let on_arrow_key = {
-        let list = list.clone();
-        move |event: KeyboardEvent| move_focus(&event, list.cast(), ".event")
-    };
+    // One listener for all rows: there are more than a hundred, and they change with every event.
     html! {
         <section class="log" aria-labelledby="events-title">
             <h2>
                 <span id="events-title">{ t!("events-title") }</span>
                 { filter_field(&filter, t!("filter-events")) }
             </h2>
-            <div class={if shows_past { "events asking" } else { "events" }} ref={list} onkeydown={on_arrow_key}
-                onmouseover={note_row(&pointed).reform(|event: MouseEvent| event.target())}
-                onfocusin={note_row(&focused).reform(|event: FocusEvent| event.target())}>
+            <div class={if shows_past { "events asking" } else { "events" }} ref={&list} onkeydown={arrow_keys(&list, ".event")}
+                onmouseover={set_state(&pointed).reform(|event: MouseEvent| row_of(event.target()))}
+                onfocusin={set_state(&focused).reform(|event: FocusEvent| row_of(event.target()))}>
                 if !next.is_empty() {
                     <p class="cap">{ t!("can-happen-next", shown = due.len(),
                         all = due.len() + scene.next_hidden as usize) }</p>
@@ -112,8 +99,7 @@ pub fn tab_index(entry: bool) -> &'static str {
 
 /// The field that filters a list.
 pub fn filter_field(filter: &UseStateHandle<String>, label: String) -> Html {
-    let setter = filter.setter();
-    let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let oninput = set_state(filter).reform(field_value);
     html! {
         <label class="filter">
             { draw_icon("search") }
@@ -160,11 +146,11 @@ fn EventRow(props: &EventRowProps) -> Html {
     crate::platform::use_translation();
     let &EventRowProps { ref event, entry, pointed, focused, ref on_seek, ref on_ask } = props;
     let index = event.index;
-    let causal_role = match event.causal_role {
-        Some(CausalRole::Effect) => " effect",
-        Some(CausalRole::Direct) => " related direct",
-        Some(CausalRole::Past) => " related",
-        None => "",
+    let (causal_role, role_words) = match event.causal_role {
+        Some(CausalRole::Effect) => (" effect", Some(t!("cause-role-effect"))),
+        Some(CausalRole::Direct) => (" related direct", Some(t!("cause-role-direct"))),
+        Some(CausalRole::Past) => (" related", Some(t!("cause-role-past"))),
+        None => ("", None),
     };
     let class = match (event.at_cursor, event.ahead) {
         (true, _) => "event at",
@@ -179,7 +165,7 @@ fn EventRow(props: &EventRowProps) -> Html {
                 { draw_event(event.icon, event.look) }
                 <span class="event-text">{ draw_headline(&event.headline) }<span class="label">{ &event.label }</span></span>
                 { event.is_manual.then(by_hand) }
-                if event.causal_role.is_some() { <span class="sr">{ causal_role_text(event.causal_role) }</span> }
+                if let Some(words) = role_words { <span class="sr">{ words }</span> }
             </button>
             if pointed || focused || event.at_cursor { { question_buttons(event, focused, on_ask) } }
         </div>
@@ -190,14 +176,6 @@ fn EventRow(props: &EventRowProps) -> Html {
 fn row_of(target: Option<EventTarget>) -> Option<u32> {
     let row = target?.dyn_into::<Element>().ok()?.closest("[data-row]").ok().flatten()?;
     row.get_attribute("data-row")?.parse().ok()
-}
-
-fn causal_role_text(causal_role: Option<CausalRole>) -> String {
-    match causal_role {
-        Some(CausalRole::Effect) => t!("cause-role-effect"),
-        Some(CausalRole::Direct) => t!("cause-role-direct"),
-        _ => t!("cause-role-past"),
-    }
 }
 
 /// The buttons for questions about an event. Tab only stops at them if their row has the focus.

@@ -1,12 +1,12 @@
 //! Answers to questions about the run: why something happened, or whether a fault mattered.
 
 use quorum_scene::{CausalPastView, CauseView, Command, CounterfactualView, MomentView, i18n::say};
-use web_sys::{HtmlElement, KeyboardEvent};
+use web_sys::HtmlElement;
 use yew::{Callback, Html, NodeRef, classes, component, html, use_effect_with, use_mut_ref, use_node_ref};
 
 use super::events::{by_hand, seconds, tab_index};
 use crate::{
-    platform::move_focus,
+    platform::arrow_keys,
     t,
     timed::{
         run::{RunProps, Session},
@@ -25,18 +25,14 @@ pub fn Explanations(RunProps { session, scene }: &RunProps) -> Html {
     let seen = use_mut_ref(|| 0_u32);
     let question =
         scene.why.as_ref().map(|why| why.question).or(scene.without.as_ref().map(|without| without.question));
-    {
-        let title = title.clone();
-        use_effect_with(question, move |question| {
-            if let Some(question) = question.filter(|question| *question != *seen.borrow()) {
-                seen.replace(question);
-                if let Some(title) = title.cast::<HtmlElement>() {
-                    title.scroll_into_view_with_bool(true);
-                    let _unfocused = title.focus();
-                }
-            }
-        });
-    }
+    use_effect_with((question, title.clone()), move |(question, title)| {
+        if question.is_some_and(|question| seen.replace(question) != question)
+            && let Some(title) = title.cast::<HtmlElement>()
+        {
+            title.scroll_into_view_with_bool(true);
+            let _unfocused = title.focus();
+        }
+    });
     let heading = |words: String| {
         let onclick = session.callback(|session, _| session.ask_about(Command::DismissExplanation));
         html! {
@@ -54,10 +50,6 @@ pub fn Explanations(RunProps { session, scene }: &RunProps) -> Html {
 }
 
 fn why_panel(why: &CausalPastView, cursor: u32, list: &NodeRef, heading: Html, on_jump: &Callback<Command>) -> Html {
-    let on_arrow_key = {
-        let list = list.clone();
-        move |event: KeyboardEvent| move_focus(&event, list.cast(), ".event")
-    };
     let (direct, indirect): (Vec<_>, Vec<_>) = why.rows.iter().partition(|row| row.direct);
     let follows_indirect = indirect.iter().any(|row| row.event == cursor);
     let rows = |rows: &[&CauseView]| -> Html {
@@ -75,7 +67,7 @@ fn why_panel(why: &CausalPastView, cursor: u32, list: &NodeRef, heading: Html, o
             </button>
             <p id="asked-words">{ say(&why.words) }</p>
             if !why.rows.is_empty() { { stepper(why, cursor, on_jump) } }
-            <div class="events causes" ref={list.clone()} onkeydown={on_arrow_key}>
+            <div class="events causes" ref={list} onkeydown={arrow_keys(list, ".event")}>
                 if !direct.is_empty() { <h3>{ t!("why-direct") }</h3> }
                 { rows(&direct) }
                 if !indirect.is_empty() {

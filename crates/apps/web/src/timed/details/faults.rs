@@ -21,21 +21,15 @@ pub fn fault_list(scene: &Scene, on_action: &Callback<String>) -> Html {
     let clock_faults = scene.clock.clock_faults;
     let allowed = scene.allowed_verbs();
     // An isolated node counts as one fault, not as one per link.
-    let links = scene
-        .links
-        .iter()
-        .filter(|link| !is_isolated(scene, link.a) && !is_isolated(scene, link.b))
-        .filter_map(link_fault);
+    let links = scene.links.iter().filter(|link| !is_isolated(scene, link.a) && !is_isolated(scene, link.b));
+    let links = links.filter_map(link_fault);
     let isolated = scene.nodes.iter().filter(|node| node.isolated).map(isolation);
     let faults: Vec<Fault> = scene.nodes.iter().filter_map(node_fault).chain(isolated).chain(links).collect();
     if faults.is_empty() && clock_faults == 0 {
         return Html::default();
     }
-    let all = {
-        let labels: Vec<String> = faults.iter().map(|fault| fault.label.clone()).collect();
-        let on_action = on_action.clone();
-        move |_| labels.iter().for_each(|label| on_action.emit(label.clone()))
-    };
+    let (labels, fixing) = (Vec::from_iter(faults.iter().map(|fault| fault.label.clone())), on_action.clone());
+    let all = move |_| labels.iter().for_each(|label| fixing.emit(label.clone()));
     html! {
         <section aria-labelledby="faults-title">
             <h2>

@@ -22,7 +22,7 @@ pub fn inspector(scene: &Scene, on_inspect: &Callback<NodeId>, on_action: &Callb
                 <div class="who" role="group" aria-label={t!("node-to-inspect")}>
                     { for scene.nodes.iter().map(|node| node_button(node, chosen, on_inspect)) }
                 </div>
-                if let Some(node) = node { { action_buttons(node, &scene.sample_requests, scene.allowed_verbs(), on_action) } }
+                if let Some(node) = node { { action_buttons(scene, node, on_action) } }
             </section>
             if let Some(inspector) = &scene.inspector {
                 <section aria-labelledby="state-title">
@@ -56,13 +56,8 @@ fn node_button(node: &NodeView, chosen: Option<NodeId>, on_inspect: &Callback<No
     }
 }
 
-fn action_buttons(
-    node: &NodeView,
-    samples: &[String],
-    allowed: Option<&[String]>,
-    on_action: &Callback<String>,
-) -> Html {
-    let id = node.id;
+fn action_buttons(scene: &Scene, node: &NodeView, on_action: &Callback<String>) -> Html {
+    let (id, allowed) = (node.id, scene.allowed_verbs());
     // The key is the button's place, not its action. That way, the focus stays on the button when Crash becomes
     // Restart.
     let act = |place: &str, icon: &'static str, words: String, label: String| {
@@ -103,7 +98,7 @@ fn action_buttons(
             </div>
             if let Some(allowed) = allowed { <p class="cap">{ allowed_actions_text(allowed) }</p> }
             if id.is_client() && node.status == NodeStatus::Up && allows(allowed, "invoke") {
-                { request_form(id, samples, on_action) }
+                { request_form(id, &scene.sample_requests, on_action) }
             }
         </>
     }

@@ -3,7 +3,7 @@
 use quorum_scene::{PropertyMode, PropertyView, i18n::say};
 use yew::{Callback, Html, html};
 
-use crate::{t, widgets::draw_icon};
+use crate::{t, timed::search::mode_name, widgets::draw_icon};
 
 /// Draws the properties at the cursor. False ones show their details, and the others can be expanded.
 pub fn property_list(properties: &[PropertyView], on_why: &Callback<String>) -> Html {
@@ -19,11 +19,6 @@ pub fn property_list(properties: &[PropertyView], on_why: &Callback<String>) -> 
 }
 
 fn property(property: &PropertyView, on_why: &Callback<String>) -> Html {
-    let mode = match property.mode {
-        PropertyMode::Always => t!("mode-always"),
-        PropertyMode::Eventually => t!("mode-eventually"),
-        PropertyMode::Sometimes => t!("mode-sometimes"),
-    };
     // A property that only has to hold eventually is open, not violated, while it's false.
     let (class, icon, words) = match (property.holds, property.mode) {
         (true, _) => ("yes", "check", t!("property-holds")),
@@ -34,7 +29,7 @@ fn property(property: &PropertyView, on_why: &Callback<String>) -> Html {
         <li key={property.id.clone()} {class} data-property={property.id.clone()} data-status={class}>
             <span class="mark" role="img" aria-label={words}>{ draw_icon(icon) }</span>
             <details open={class == "no"}>
-                <summary><b>{ say(&property.title) }</b><span class="mode">{ mode }</span></summary>
+                <summary><b>{ say(&property.title) }</b><span class="mode">{ mode_name(property.mode) }</span></summary>
                 <p class="d">{ say(&property.detail) }</p>
                 <p class="d">{ t!("promised-under", promise = property.fault_model.clone()) }</p>
             </details>

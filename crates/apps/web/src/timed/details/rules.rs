@@ -6,6 +6,7 @@ use web_sys::Element;
 use yew::{Callback, Html, classes, component, html, use_effect_with, use_node_ref, use_state_eq};
 
 use crate::{
+    platform::set_state,
     t,
     timed::{
         run::{RunProps, Session, controls::join_variants, field_list},
@@ -35,7 +36,6 @@ pub fn Rules(RunProps { session, scene }: &RunProps) -> Html {
         pausing.play(false);
         setter.set(Some(line));
     });
-    let setter = opened.setter();
     let ignored = sheet.node.filter(|_| first.is_none());
     html! {
         <section class="rules" ref={pane} tabindex="0" aria-labelledby="rules-title">
@@ -45,7 +45,7 @@ pub fn Rules(RunProps { session, scene }: &RunProps) -> Html {
             if let Some(node) = ignored { <p class="ignored">{ t!("rules-none", node = node) }</p> }
             <ChapterLink protocol={protocol.clone()} />
             if let Some(line) = (*opened).clone() {
-                <Modal title={t!("rules-code")} on_close={move |()| setter.set(None)}><Source protocol={protocol.clone()} {line} variants={variants.clone()} /></Modal>
+                <Modal title={t!("rules-code")} on_close={set_state(&opened).reform(|()| None)}><Source protocol={protocol.clone()} {line} variants={variants.clone()} /></Modal>
             }
         </section>
     }
@@ -62,10 +62,8 @@ fn show_fired(pane: Element) {
 
 /// Says which bug the rule has. In the sandbox, it opens a list of the rule's variants.
 fn blank(protocol: &str, rule: &RuleView, running: &[String], on_variant: &Callback<Option<String>>) -> Html {
-    let bug = rule
-        .bug
-        .clone()
-        .map(|bug| html! { <span class="bug">{ draw_icon("bolt") }{ t!("rules-bug", bug = bug) }</span> });
+    let draw_bug = |bug: Text| html! { <span class="bug">{ draw_icon("bolt") }{ t!("rules-bug", bug = bug) }</span> };
+    let bug = rule.bug.clone().map(draw_bug);
     if rule.variants.is_empty() {
         return html! { if let Some(bug) = bug { <p>{ bug }</p> } };
     }
@@ -84,11 +82,8 @@ fn blank(protocol: &str, rule: &RuleView, running: &[String], on_variant: &Callb
     }] }</> }
 }
 
-fn rule(
-    RuleView { id, title, about, fired, effects, .. }: &RuleView,
-    blank: Html,
-    on_open: &Callback<SourceLine>,
-) -> Html {
+fn rule(rule: &RuleView, blank: Html, on_open: &Callback<SourceLine>) -> Html {
+    let RuleView { id, title, about, fired, effects, .. } = rule;
     let open = |line: &SourceLine| {
         let line = line.clone();
         on_open.reform(move |_| line.clone())

@@ -2,10 +2,10 @@
 
 use quorum_kernel::Text;
 use quorum_scene::{Command, Scene, i18n};
-use web_sys::HtmlSelectElement;
-use yew::{Callback, Event, Html, NodeRef, Properties, TargetCast, component, html};
+use yew::{Callback, Html, NodeRef, Properties, component, html};
 
 use crate::{
+    platform::chosen_index,
     t,
     timed::{
         run::{
@@ -86,10 +86,7 @@ struct SpeedMenuProps {
 #[component]
 fn SpeedMenu(SpeedMenuProps { speed, on_speed }: &SpeedMenuProps) -> Html {
     crate::platform::use_translation();
-    let choose = on_speed.reform(|event: Event| {
-        let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        usize::try_from(chosen).ok().and_then(|place| SPEEDS.get(place)).copied().unwrap_or(SPEED_START)
-    });
+    let choose = on_speed.reform(|event| SPEEDS.get(chosen_index(event)).copied().unwrap_or(SPEED_START));
     html! {
         <label class="speed">
             <span class="word">{ t!("speed") }</span>

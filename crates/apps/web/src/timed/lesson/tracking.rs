@@ -34,10 +34,8 @@ pub fn use_work_tracking(
         let Some((index, settled, _)) = *run else { return setter.set(false) };
         session.attempt(move |attempt| {
             if let Some(attempt) = attempt.filter(|attempt| attempt.step == step) {
-                work.add(
-                    &step,
-                    StepWork { task: task_digest(&bundle.json, index as usize, seed), ..(&attempt).into() },
-                );
+                let task = task_digest(&bundle.json, index as usize, seed);
+                work.add(&step, StepWork { task, ..(&attempt).into() });
             }
             setter.set(settled && !work.get().steps.get(&step).is_some_and(|work| work.done));
         });
@@ -54,20 +52,14 @@ fn answer(lesson: &LessonView) -> Option<StepWork> {
             return Some(StepWork { first_answer: Some(chosen.clone()?), ..StepWork::default() });
         }
         TaskView::Turn { turn, chosen, .. } => (chosen, turn.answer(chosen.as_ref()?)?.is_right),
-        TaskView::Fix { chosen: Some((chosen, status)), .. } => (
-            &Some(chosen.clone()),
-            match status {
-                FixStatus::Replaying | FixStatus::Searching => return None,
-                status => matches!(status, FixStatus::Holds { .. }),
-            },
-        ),
+        TaskView::Fix { chosen: Some((_, FixStatus::Replaying | FixStatus::Searching)), .. } => return None,
+        TaskView::Fix { chosen: Some((id, status)), .. } => {
+            (&Some(id.clone()), matches!(status, FixStatus::Holds { .. }))
+        }
         _ => return None,
     };
     // The progress can know of an earlier answer, but not its ID.
     let first = lesson.steps.get(lesson.step as usize)?.right;
-    Some(StepWork {
-        first_answer: chosen.clone().filter(|_| first == Some(right)),
-        right: first,
-        ..StepWork::default()
-    })
+    let first_answer = chosen.clone().filter(|_| first == Some(right));
+    Some(StepWork { first_answer, right: first, ..StepWork::default() })
 }

@@ -75,11 +75,8 @@ pub fn is_real_time(scene: &Scene) -> bool {
 pub fn in_hand<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Option<&'a FlightView> {
     let waiting = puzzle_of(scene).and_then(|puzzle| puzzle.held.as_ref());
     let id = if let Some(Selection::Message(id)) = selected { Some(id) } else { waiting }?;
-    scene
-        .flights
-        .iter()
-        .map(|flight| &**flight)
-        .find(|flight| flight.id == *id && matches!(flight.fate, Fate::Flying | Fate::Held))
+    let mut flights = scene.flights.iter().map(|flight| &**flight);
+    flights.find(|flight| flight.id == *id && matches!(flight.fate, Fate::Flying | Fate::Held))
 }
 
 /// Whether the open step is a challenge in which the learner has a move left.

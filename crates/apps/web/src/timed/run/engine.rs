@@ -3,18 +3,18 @@
 //! Each protocol family has its own program (`crates/core/engine`), which runs in a worker. It's loaded when a run of that
 //! family is opened.
 
-use std::{
-    cell::{Cell, RefCell},
-    rc::Rc,
-};
+use std::{cell::RefCell, rc::Rc};
 
-use futures_channel::oneshot;
 use js_sys::Uint8Array;
 use quorum_kernel::Text;
 use quorum_protocol_list::{IDS, family_of};
 use quorum_scene::{Answer, Command, EngineRequest, Problem, RunSource, WorkerMessage};
 
-use crate::platform::{browser, engine::read, worker::Worker};
+use crate::platform::{
+    browser,
+    engine::read,
+    worker::{Answers, Worker},
+};
 
 thread_local! {
     /// The program of the engine that was closed last. The next page often needs the same one.
@@ -79,74 +79,32 @@ impl EngineClient {
 /// A family's program in a worker.
 struct EngineWorker {
     family: &'static str,
+    /// `None` until the program has loaded.
     worker: RefCell<Option<Worker>>,
-    replies: Rc<Replies>,
-}
-
-/// Passes a worker's messages to the code that waits for them, one at a time.
-#[derive(Default)]
-struct Replies {
-    waiting: RefCell<Option<oneshot::Sender<WorkerMessage>>>,
-    ready: Cell<bool>,
-}
-
-impl Replies {
-    fn next(&self) -> oneshot::Receiver<WorkerMessage> {
-        let (sender, receiver) = oneshot::channel();
-        self.waiting.replace(Some(sender));
-        receiver
-    }
-
-    fn deliver(&self, message: WorkerMessage) {
-        if let Some(waiting) = self.waiting.take() {
-            // This fails if the page no longer waits for the message.
-            let _unwanted = waiting.send(message);
-        }
-    }
-
-    fn fail(&self, why: &str) {
-        // Dropping the sender tells the caller that no answer will come.
-        self.waiting.take();
-        if self.ready.get() {
-            // The program had loaded before it broke, so its run can't continue.
-            browser::broke(why);
-        }
-    }
+    answers: Answers<WorkerMessage>,
 }
 
 impl EngineWorker {
     fn of(family: &'static str) -> Rc<Self> {
         let idle = IDLE.with_borrow_mut(|idle| idle.take_if(|program| program.family == family));
-        idle.unwrap_or_else(|| Rc::new(Self { family, worker: RefCell::default(), replies: Rc::default() }))
+        idle.unwrap_or_else(|| Rc::new(Self { family, worker: RefCell::default(), answers: Answers::new() }))
     }
 
     async fn ask(&self, command: Command) -> Answer {
         let unavailable = || Problem { text: Text::new("problem-engine") };
         let request = EngineRequest::new(command)?.to_bytes();
-        if !self.replies.ready.get() {
-            self.load().await.ok_or_else(unavailable)?;
+        if self.worker.borrow().is_none() {
+            // If the program breaks later, its run can't continue.
+            let worker = self.answers.load(&format!("engine.js?{}", self.family), read, browser::broke).await;
+            self.worker.replace(Some(worker.ok_or_else(unavailable)?));
         }
-        let answer = self.replies.next();
         if let Some(worker) = &*self.worker.borrow() {
             worker.send_value(&Uint8Array::from(&request[..]));
         }
-        match answer.await {
-            Ok(WorkerMessage::Answer(answer)) => answer,
-            Ok(WorkerMessage::Ready(_)) | Err(_) => Err(unavailable()),
+        match self.answers.next().await {
+            Some(WorkerMessage::Answer(answer)) => answer,
+            Some(WorkerMessage::Ready(_)) | None => Err(unavailable()),
         }
-    }
-
-    /// Loads the program. Returns `None` if that fails.
-    async fn load(&self) -> Option<()> {
-        let ready = self.replies.next();
-        let (replies, failing) = (self.replies.clone(), self.replies.clone());
-        let loader = format!("engine.js?{}", self.family);
-        let worker =
-            Worker::load(&loader, read, move |message| replies.deliver(message), move |why| failing.fail(why))?;
-        self.worker.replace(Some(worker));
-        let WorkerMessage::Ready(_) = ready.await.ok()? else { return None };
-        self.replies.ready.set(true);
-        Some(())
     }
 }
 

@@ -45,10 +45,8 @@ pub fn use_painters(painters: Painters) {
 
 /// Sets an attribute of the element behind a ref, if it's there.
 pub fn set(target: &NodeRef, name: &str, value: &str) {
-    if let Some(element) = target.cast::<Element>() {
-        // This only fails if the attribute's name is invalid, a bug that would show in the first frame.
-        let _ = element.set_attribute(name, value);
-    }
+    // This only fails if the attribute's name is invalid, a bug that would show in the first frame.
+    let _unset = target.cast::<Element>().map(|element| element.set_attribute(name, value));
 }
 
 /// Sets the text of the element behind a ref, if it's there. Changes the existing text node instead of replacing it,

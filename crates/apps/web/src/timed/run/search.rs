@@ -43,8 +43,6 @@ pub enum SearchAction {
     Pause(bool),
     /// The worker sent a message.
     Reply(SearchReply),
-    /// The worker couldn't be loaded, or it broke.
-    Failed,
     /// Ends the search, or closes its result.
     Close,
 }
@@ -57,7 +55,6 @@ impl Reducible for SearchState {
         match (change, &mut next) {
             (SearchAction::Begin(job), _) => next = Self::Running { job, progress: None, spent_ms: 0, paused: false },
             (SearchAction::Close, _) => next = Self::None,
-            (SearchAction::Failed, Self::Running { .. }) => next = Self::Failed(Text::new("search-no-worker")),
             (SearchAction::Pause(wanted), Self::Running { paused, .. }) => *paused = wanted,
             (SearchAction::Reply(reply), Self::Running { job, progress, spent_ms, .. }) => match reply {
                 SearchReply::Progress(latest, ms) => (*progress, *spent_ms) = (Some(latest), ms),
@@ -132,12 +129,11 @@ impl SearchHandle {
         let dispatch = self.state.dispatcher();
         dispatch.dispatch(SearchAction::Begin(job.clone()));
         let script = engine::search_script(&job.start.scenario.protocol);
-        let worker = Worker::load(&script, read, reply_handler(self, job), {
-            let dispatch = dispatch.clone();
-            move |_: &str| dispatch.dispatch(SearchAction::Failed)
-        });
+        let fail = move || dispatch.dispatch(SearchAction::Reply(SearchReply::Refused(Text::new("search-no-worker"))));
+        let failing = fail.clone();
+        let worker = Worker::load(&script, read, reply_handler(self, job), move |_| failing());
         if worker.is_none() {
-            dispatch.dispatch(SearchAction::Failed);
+            fail();
         }
         self.worker.replace(worker);
     }
@@ -186,10 +182,7 @@ fn reply_handler(search: &SearchHandle, job: Rc<SearchJob>) -> impl Fn(FromWorke
     move |message| {
         let reply = match message {
             FromWorker::Reply(reply) => reply,
-            FromWorker::Scope(scope) => {
-                notes.borrow_mut().scope = scope;
-                return;
-            }
+            FromWorker::Scope(scope) => return notes.borrow_mut().scope = scope,
         };
         if let Some(worker) = worker.upgrade()
             && let Some(worker) = &*worker.borrow()

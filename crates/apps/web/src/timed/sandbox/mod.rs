@@ -29,7 +29,7 @@ use crate::{
     platform::{
         Loaded,
         query::{Layout, Query, use_query},
-        use_stable, use_title,
+        set_state, use_stable, use_title,
     },
     t,
     timed::{
@@ -63,11 +63,10 @@ pub fn TimedPage(props: &TimedPageProps) -> Html {
     let layout = use_state_eq(|| addressed.layout);
     let (code, review) = use_review(props.run.clone());
     use_title(&t!("sandbox"));
-    let on_layout = layout.setter();
     let board = use_memo(props.run.clone(), |json| Captions::read(json.as_deref()?, 0).board?.run());
     let page = review.unwrap_or_else(|| html! {
         <ContextProvider<Query> context={Query { layout: *layout, event: addressed.event, by_hand: addressed.by_hand, ..Query::default() }}>
-            <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} kept={props.kept.clone()} {code} on_layout={move |layout| on_layout.set(layout)} />
+            <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} kept={props.kept.clone()} {code} on_layout={set_state(&layout)} />
         </ContextProvider<Query>>
     });
     match &*board {
@@ -124,8 +123,8 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
     use_effect_with((), move |()| dispatch.dispatch(AppAction::Captions(captions.unwrap_or_default())));
     let is_ready = use_warm_up(&session, run.is_none(), clip.map(|clip| clip.from).or(event), by_hand);
     let is_lost = use_keeping(&session, kept.clone(), recorded, is_ready && !layout.is_embedded());
-    let (on_open, chosen) = (use_stable(session.callback(Session::run_cluster)), variant.setter());
-    let on_variant = use_stable(Callback::from(move |variant| chosen.set(Some(variant))));
+    let on_open = use_stable(session.callback(Session::run_cluster));
+    let on_variant = use_stable(set_state(&variant).reform(Some));
     let (state, scene) = (&session.state, session.scene().filter(|_| is_ready));
     let tab = scene.as_ref().filter(|_| state.shows_details()).map(|scene| open_tab(scene, false, state.tab));
     let content = match &scene {

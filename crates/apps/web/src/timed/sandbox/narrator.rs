@@ -3,14 +3,14 @@
 use quorum_kernel::inspect::Picture;
 use quorum_lesson::BoardRun;
 use quorum_scene::{Command, i18n::say, stage_words::label};
-use web_sys::HtmlTextAreaElement;
-use yew::{Html, InputEvent, TargetCast, html};
+use yew::{Html, InputEvent, html};
 
 use super::{
     selected,
     view::{Sandbox, SandboxFrameProps},
 };
 use crate::{
+    platform::field_value,
     t,
     timed::{
         run::{
@@ -69,8 +69,7 @@ impl Sandbox<'_> {
         }
         let is_hidden = state.selected.is_some();
         let oninput = move |input: InputEvent| {
-            let words = input.target_unchecked_into::<HtmlTextAreaElement>().value();
-            state.dispatch(AppAction::Captions(state.captions.clone().with(event, &words)));
+            state.dispatch(AppAction::Captions(state.captions.clone().with(event, &field_value(input))));
         };
         html! {
             <textarea class="own-caption" name="caption" rows="1" aria-label={t!("runs-caption")} placeholder={t!("runs-caption")} hidden={is_hidden}

@@ -2,8 +2,7 @@
 
 use quorum_kernel::NodeId;
 use quorum_scene::{Fate, FlightView, NodeStatus, NodeView, Scene, i18n::name};
-use web_sys::HtmlSelectElement;
-use yew::{Callback, Event, Html, TargetCast, html};
+use yew::{Callback, Event, Html, html};
 
 use super::{
     super::screen::{Way, draw_way, on_message, on_node},
@@ -11,7 +10,7 @@ use super::{
     view::{Sandbox, SandboxFrameProps},
 };
 use crate::{
-    platform::focus,
+    platform::{chosen_index, field_value, focus},
     t,
     timed::{
         run::{
@@ -77,7 +76,7 @@ fn of_card(sandbox: &Sandbox<'_>, node: &NodeView) -> Html {
     let options = links.flat_map(|link| {
         of_link(link).into_iter().map(|action| option(if link.a == id { link.b } else { link.a }, action))
     });
-    let onchange = act.reform(|event: Event| vec![event.target_unchecked_into::<HtmlSelectElement>().value()]);
+    let onchange = act.reform(|event: Event| vec![field_value(event)]);
     html! {
         <div class="way-list" role="group" aria-label={t!("acts-on", node = id)}>
             <>{ hand_over(sandbox, id) }</>
@@ -95,9 +94,8 @@ fn of_card(sandbox: &Sandbox<'_>, node: &NodeView) -> Html {
 fn hand_over(sandbox: &Sandbox<'_>, server: NodeId) -> Option<Html> {
     let (words, actions): (Vec<_>, Vec<_>) =
         handovers(&sandbox.props.scene, server, sandbox.writes()).into_iter().unzip();
-    let onchange = act(sandbox, true).reform(move |event: Event| {
-        let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize;
-        chosen.checked_sub(1).and_then(|index| actions.get(index)).cloned().unwrap_or_default()
+    let onchange = act(sandbox, true).reform(move |event| {
+        chosen_index(event).checked_sub(1).and_then(|index| actions.get(index)).cloned().unwrap_or_default()
     });
     (!words.is_empty()).then(|| {
         html! {

@@ -65,9 +65,8 @@ impl Player<'_> {
             }
             Question::Impossible | Question::Settled(_) => return None,
         };
-        Some(
-            html! { <>if !words.is_empty() { <p>{ words }</p> }<div class="way-list" role="group" aria-label={aimed.words.clone()}>{ options }</div></> },
-        )
+        let list = html! { <div class="way-list" role="group" aria-label={aimed.words.clone()}>{ options }</div> };
+        Some(html! { <>if !words.is_empty() { <p>{ words }</p> }{ list }</> })
     }
 }
 

@@ -2,15 +2,14 @@
 
 use quorum_scene::{Command, LessonSource, PuzzleOutcome, Recording};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::Storage;
 use yew::{hook, use_effect_with, use_mut_ref};
 
 use super::LessonScreenProps;
-use crate::{files::attempt_prefix, platform::query::use_query, timed::run::controls::puzzle_of};
-
-fn storage() -> Option<Storage> {
-    gloo::utils::window().session_storage().ok()?
-}
+use crate::{
+    files::attempt_prefix,
+    platform::{browser::tab_storage, query::use_query},
+    timed::run::controls::puzzle_of,
+};
 
 /// Opens the kept attempt, if it belongs to the step at which the learner continues. From then on, this stores the attempt
 /// whenever time stands still.
@@ -25,7 +24,7 @@ pub fn use_kept_attempt(props: &LessonScreenProps, is_own_run: bool) {
     let step = use_query().step.or_else(|| saved.open.clone()).or_else(|| session.step_id());
     let (opening, files, saved) = (session.clone(), files.clone(), saved.clone());
     use_effect_with(key.clone(), move |key| {
-        let kept = key.as_ref().and_then(|key| storage()?.get_item(key).ok()?);
+        let kept = key.as_ref().and_then(|key| tab_storage()?.get_item(key).ok()?);
         if let Some(json) = kept.filter(|json| Recording::parse(json).is_ok_and(|recording| recording.step == step)) {
             let lesson = LessonSource { saved, seed, ..LessonSource::new(&files.id, &files.bundle.json) };
             opening.jump(Command::OpenRecording { json, lesson: Some(lesson) });
@@ -38,7 +37,7 @@ pub fn use_kept_attempt(props: &LessonScreenProps, is_own_run: bool) {
     });
     let session = session.clone();
     use_effect_with(key.zip(moment), move |kept| {
-        let Some(((key, moment), storage)) = kept.clone().zip(storage()) else { return };
+        let Some(((key, moment), storage)) = kept.clone().zip(tab_storage()) else { return };
         if moment.is_none() {
             return drop(storage.remove_item(&key));
         }

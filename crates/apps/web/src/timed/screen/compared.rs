@@ -11,6 +11,7 @@ use yew::{Callback, Html, Properties, classes, component, html, use_effect_with,
 
 use super::use_cards;
 use crate::{
+    platform::set_state,
     t,
     timed::{
         board::{Floor, FloorProps, PlacedMove, first_phrase},
@@ -33,10 +34,7 @@ pub struct ComparedProps {
 pub fn Compared(ComparedProps { leader, floor }: &ComparedProps) -> Html {
     crate::platform::use_translation();
     let open = use_state_eq(|| None::<usize>);
-    let opener = |index: Option<usize>| {
-        let open = open.clone();
-        Callback::from(move |()| open.set(index))
-    };
+    let opener = |index: Option<usize>| set_state(&open).reform(move |()| index);
     let scenarios = floor.scene.lesson.as_ref().map_or(&[][..], |lesson| &lesson.comparisons);
     // A move on a node is made in all runs, but each has letters of its own.
     let moves = Vec::from_iter(floor.moves.iter().filter(|own| own.node.is_some()).cloned());
@@ -111,14 +109,12 @@ fn Follower(props: &FollowerProps) -> Html {
     // An action in this run can make an event due at once, and the shared clock waits for it.
     let is_due = scene.as_ref().is_some_and(|it| it.clock.next_us.is_some_and(|next| next <= it.clock.now_us));
     let following = session.clone();
-    use_effect_with(
-        (scene.is_some(), actions.cloned().unwrap_or_default(), props.scene.clock.now_us, is_due),
-        move |(is_ready, actions, now_us, _)| {
-            if *is_ready {
-                following.ask(Command::Follow { manual_actions: actions.clone(), to_us: *now_us });
-            }
-        },
-    );
+    let progress = (scene.is_some(), actions.cloned().unwrap_or_default(), props.scene.clock.now_us, is_due);
+    use_effect_with(progress, move |(is_ready, actions, now_us, _)| {
+        if *is_ready {
+            following.ask(Command::Follow { manual_actions: actions.clone(), to_us: *now_us });
+        }
+    });
     // The others don't wait for a run that has failed.
     let next = scene.as_ref().filter(|_| session.state.problem.is_none()).map(|it| (it.clock.event, it.clock.next_us));
     let (frames, index) = (props.leader.frames.clone(), props.index);

@@ -12,7 +12,7 @@ use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 use super::super::details::Detail;
 use crate::{
     lesson::ProseRenderer,
-    platform::focus,
+    platform::{focus, focus_on},
     t,
     timed::{
         board::has_own_drawing,
@@ -23,7 +23,6 @@ use crate::{
             controls::{has_answer, picture, puzzle_of},
             state::{AppAction, Tab},
         },
-        widgets::focus_on,
     },
     widgets::{Styled, draw_icon},
 };

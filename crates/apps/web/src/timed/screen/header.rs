@@ -50,16 +50,15 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
     let stepped = lesson.filter(|_| layout != Layout::EmbedStep);
     let news: Vec<&String> = notices.iter().filter(|notice| !dismissed.contains(notice)).collect();
     let (dismiss, all) = (dismissed.setter(), notices.clone());
+    let bars = |lesson: &LessonView| {
+        step_bar(lesson, Part::around(&files.lesson, lesson.step), props.has_ended, is_unlocked, &props.go_to)
+    };
     let bar = LessonBar {
         files,
         query: &query,
         step: session.step_id(),
         title: if layout == Layout::Preview { t!("editor-preview-about") } else { files.prose.title.clone() },
-        steps: stepped
-            .map(|lesson| {
-                step_bar(lesson, Part::around(&files.lesson, lesson.step), props.has_ended, is_unlocked, &props.go_to)
-            })
-            .unwrap_or_default(),
+        steps: stepped.map(bars).unwrap_or_default(),
         tool: details_button(session, if has_card(&files.prose) { t!("protocol-yours") } else { t!("screen-drawer") }),
         items: html! {
             <>

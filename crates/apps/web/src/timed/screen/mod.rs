@@ -44,6 +44,7 @@ use crate::{
     files::LessonFiles,
     lesson::{Definitions, NextEngine, ProseRenderer},
     platform::{
+        focus_on,
         query::{Layout, use_query},
         use_translation,
     },
@@ -55,7 +56,6 @@ use crate::{
             state::{AppAction, Dialog, Tab},
             use_command, use_inspected_node, use_keys,
         },
-        widgets::focus_on,
     },
     widgets::toast,
 };

@@ -6,6 +6,7 @@ use quorum_scene::{BudgetView, FlightView, LessonView, LinkView, NodeView, Puzzl
 
 use crate::{
     files::button_name,
+    platform::distinct,
     t,
     timed::run::{
         controls::{MESSAGE_VERBS, allows, budget_icon, chooses_events, is_free_play, verb_label},
@@ -103,12 +104,7 @@ impl Move {
     /// What the learner has to say after they've chosen these cards. Nothing is asked that has only one answer.
     pub fn question(&self, chosen: &[NodeId]) -> Question<'_> {
         let ways: Vec<&Way> = self.ways.iter().filter(|way| way.nodes.starts_with(chosen)).collect();
-        let mut next: Vec<NodeId> = Vec::new();
-        for node in ways.iter().filter_map(|way| way.nodes.get(chosen.len())) {
-            if !next.contains(node) {
-                next.push(*node);
-            }
-        }
+        let next = distinct(ways.iter().filter_map(|way| way.nodes.get(chosen.len()).copied()));
         // Both ends of the only link lead to the same ways.
         let labels_at =
             |node| ways.iter().filter(move |way| way.nodes.get(chosen.len()) == Some(node)).map(|way| &way.labels);

@@ -83,8 +83,7 @@ impl Player<'_> {
         let Situation { section, lesson, step, .. } = self.situation;
         let question = section.question.as_ref();
         let written = |id: &String| {
-            let choice = question.and_then(|question| question.choice(id));
-            (id.clone(), choice.map(|choice| self.renderer.line(&choice.text)).unwrap_or_default())
+            (id.clone(), self.situation.choice(id).map(|choice| self.renderer.line(&choice.text)).unwrap_or_default())
         };
         let mut answers: Vec<(String, Html)> = match &lesson.task {
             _ if !self.is_asking() => return None,
@@ -127,9 +126,8 @@ impl Player<'_> {
                 </label>
             }
         };
-        Some(
-            html! { <fieldset class="answer-list"><legend>{ ask }</legend><>{ for answers.into_iter().map(answer) }</></fieldset> },
-        )
+        let buttons = Html::from_iter(answers.into_iter().map(answer));
+        Some(html! { <fieldset class="answer-list"><legend>{ ask }</legend>{ buttons }</fieldset> })
     }
 
     /// What a step with a search or in manual mode has below the narrator.

@@ -19,12 +19,9 @@ use super::{
 };
 use crate::{
     lesson::ProseRenderer,
-    platform::query::Layout,
+    platform::{focus_on, query::Layout},
     t,
-    timed::{
-        run::{SearchState, Session, controls::in_hand, selection::Selection},
-        widgets::focus_on,
-    },
+    timed::run::{SearchState, Session, controls::in_hand, selection::Selection},
 };
 
 #[derive(Properties, PartialEq)]

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use quorum_kernel::{NodeId, Text, joined_ids};
 use quorum_lesson::{
     Step, StepTask,
-    prose::{Block, Inline, Prose, Section},
+    prose::{Block, Choice, Inline, Prose, Section},
 };
 use quorum_scene::{
     Caption, Fate, FlightView, LessonView, PuzzleOutcome, PuzzleView, Scene, TaskView,
@@ -347,13 +347,15 @@ impl<'a> Situation<'a> {
 
     /// An answer's text, after a few words.
     fn quote(self, words: String, answer: &str) -> Vec<Block> {
-        let choice = self.section.question.as_ref().and_then(|question| question.choice(answer));
-        choice.map(|choice| after(words, &choice.text)).unwrap_or_default()
+        self.choice(answer).map(|choice| after(words, &choice.text)).unwrap_or_default()
     }
 
     pub fn why(self, answer: &str) -> Vec<Block> {
-        let choice = self.section.question.as_ref().and_then(|question| question.choice(answer));
-        choice.map(|choice| choice.why.clone()).unwrap_or_default()
+        self.choice(answer).map(|choice| choice.why.clone()).unwrap_or_default()
+    }
+
+    pub fn choice(self, answer: &str) -> Option<&'a Choice> {
+        self.section.question.as_ref()?.choice(answer)
     }
 
     /// The step's closing text, and its incident.

@@ -15,6 +15,7 @@ use yew::{
 
 use super::{super::details::Detail, compared::Compared};
 use crate::{
+    platform::distinct,
     t,
     timed::{
         board::{Floor, FloorProps, has_own_drawing, is_broken, letter_in_hand, lineup, picture_stage, shared_stakes},
@@ -136,11 +137,7 @@ pub fn Stage(StageProps { session, floor, subjects, lends_view, subtitle }: &Sta
 fn use_nodes_with_moves(floor: &FloorProps) -> Vec<NodeId> {
     let all = use_mut_ref(Vec::new);
     let mut all = all.borrow_mut();
-    for node in floor.moves.iter().filter_map(|own| own.node) {
-        if !all.contains(&node) {
-            all.push(node);
-        }
-    }
+    *all = distinct(all.iter().copied().chain(floor.moves.iter().filter_map(|own| own.node)));
     floor.scene.nodes.iter().map(|node| node.id).filter(|node| all.contains(node)).collect()
 }
 
@@ -163,9 +160,8 @@ fn is_compared(scene: &Scene) -> bool {
 /// The IDs of the views that the learner can choose between. Most pictures are part of the cards.
 fn subjects(scene: &Scene) -> Vec<String> {
     // The sandbox has them all. Under load, the picture says more than the letters, unless those wait for the reader.
-    let mut all = if scene.load.is_some() && scene.actions.is_none() { [PICTURE, NETWORK] } else { [NETWORK, PICTURE] }
-        .map(str::to_owned)
-        .to_vec();
+    let is_loaded = scene.load.is_some() && scene.actions.is_none();
+    let mut all = Vec::from(if is_loaded { [PICTURE, NETWORK] } else { [NETWORK, PICTURE] }.map(str::to_owned));
     all.extend(scene.views.iter().map(|view| view.id.clone()).filter(|id| id == RING));
     let listed = scene.lesson.as_ref().map_or(&all[..], |lesson| &lesson.views);
     let of_view = |id: &str| match (id, picture(scene)) {
@@ -182,13 +178,7 @@ fn subjects(scene: &Scene) -> Vec<String> {
         (PICTURE, _) => vec![NETWORK.to_owned()],
         _ => vec![id.to_owned()],
     };
-    let mut subjects: Vec<String> = Vec::new();
-    for id in listed.iter().map(String::as_str).chain(listed.is_empty().then_some(NETWORK)).flat_map(of_view) {
-        if !subjects.contains(&id) {
-            subjects.push(id);
-        }
-    }
-    subjects
+    distinct(listed.iter().map(String::as_str).chain(listed.is_empty().then_some(NETWORK)).flat_map(of_view))
 }
 
 /// A quiz keeps the view of the step before it, if it has that too.

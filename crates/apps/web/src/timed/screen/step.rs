@@ -100,9 +100,8 @@ fn use_wrong_answers(scene: &Scene) -> Vec<String> {
 fn use_news_in_view(news: &NodeRef, content: impl PartialEq + 'static) {
     let news = news.clone();
     use_effect_with(content, move |_| {
-        if let Some((news, Some(story))) = news.cast::<HtmlElement>().map(|news| (news.clone(), news.parent_element()))
-        {
-            story.set_scroll_top(news.offset_top());
+        if let Some(news) = news.cast::<HtmlElement>() {
+            news.parent_element().inspect(|story| story.set_scroll_top(news.offset_top()));
         }
     });
 }

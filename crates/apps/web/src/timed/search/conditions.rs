@@ -6,10 +6,15 @@ use quorum_kernel::{NodeId, Text};
 use quorum_lesson::author::{Argument, Predicate};
 use quorum_scene::i18n::ENGLISH;
 use serde_json::{Value, json};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
-use yew::{Callback, Event, Html, InputEvent, TargetCast, html};
+use yew::{Callback, Html, InputEvent, html};
 
-use crate::{platform::fetch_text, t, teach::editor::fetch_predicates, timed::run::QuestionPart, widgets::draw_icon};
+use crate::{
+    platform::{chosen_index, fetch_text, field_value},
+    t,
+    teach::editor::fetch_predicates,
+    timed::run::QuestionPart,
+    widgets::draw_icon,
+};
 
 const PARTS_MAX: usize = 6;
 
@@ -144,13 +149,12 @@ impl Vocabulary {
         can_go: bool,
     ) -> Html {
         let Some(predicate) = self.predicates.get(part.predicate) else { return Html::default() };
-        let index = |event: Event| event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize;
         let (is_negated, is_later, negated) = (part.is_negated, part.is_later, part.clone());
         let choose = replace.reform(move |event| {
-            Some(QuestionPart { predicate: index(event), is_negated, is_later, ..QuestionPart::default() })
+            Some(QuestionPart { predicate: chosen_index(event), is_negated, is_later, ..QuestionPart::default() })
         });
         let negate =
-            replace.reform(move |event| Some(QuestionPart { is_negated: index(event) == 1, ..negated.clone() }));
+            replace.reform(move |event| Some(QuestionPart { is_negated: chosen_index(event) == 1, ..negated.clone() }));
         let option = |(index, predicate): (usize, &Predicate)| {
             html! { <option value={predicate.name.clone()} selected={index == part.predicate}>{ first_sentence(&self.say(&predicate.about)).0 }</option> }
         };
@@ -179,10 +183,9 @@ impl Vocabulary {
     ) -> Html {
         let ((name, argument, is_required), value) = (field, part.value(field, nodes));
         let (own_name, part) = (name.to_owned(), part.clone());
-        // A list has the same property as a field.
         let oninput = replace.reform(move |event: InputEvent| {
             let mut part = part.clone();
-            part.values.insert(own_name.clone(), event.target_unchecked_into::<HtmlInputElement>().value());
+            part.values.insert(own_name.clone(), field_value(event));
             Some(part)
         });
         let option =

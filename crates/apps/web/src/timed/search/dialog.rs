@@ -8,7 +8,7 @@ use quorum_scene::{
     i18n::say,
     search_job::{SearchJob, allowed},
 };
-use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::HtmlInputElement;
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, TargetCast, UseStateHandle, component, html,
     use_effect_with, use_state,
@@ -17,7 +17,7 @@ use yew::{
 use super::conditions::Vocabulary;
 use crate::{
     files::allow_searches,
-    platform::{Loaded, use_task},
+    platform::{Loaded, edit_state, field_value, set_state, use_task},
     t,
     timed::run::{Question, QuestionPart, Session, selection::Variant, state::AppAction},
     widgets::{Modal, draw_icon},
@@ -159,19 +159,15 @@ pub fn SearchDialog(props: &SearchDialogProps) -> Html {
         Ok(if has_goal { Some(Vocabulary::fetch(&protocol, &language.code).await?) } else { None })
     });
     let declared = use_state(|| None::<Result<Rc<SearchJob>, Text>>);
-    let ask = {
-        let (declared, session) = (declared.clone(), props.session.clone());
-        Callback::from(move |mutant: Option<String>| {
-            let declared = declared.clone();
-            session.request_search_job(Command::DeclaredSearch { mutant }, move |job| {
-                declared.set(Some(job.map(Rc::new).map_err(|problem| problem.text)));
-            });
-        })
-    };
-    {
-        let (ask, mutant) = (ask.clone(), proposed_variant(&props.scene, props.variant.as_ref()));
-        use_effect_with((), move |()| ask.emit(mutant));
-    }
+    let (set_declared, session) = (set_state(&declared), props.session.clone());
+    let ask = Callback::from(move |mutant: Option<String>| {
+        let set_declared = set_declared.clone();
+        session.request_search_job(Command::DeclaredSearch { mutant }, move |job| {
+            set_declared.emit(Some(job.map(Rc::new).map_err(|problem| problem.text)));
+        });
+    });
+    let (asking, mutant) = (ask.clone(), proposed_variant(&props.scene, props.variant.as_ref()));
+    use_effect_with((), move |()| asking.emit(mutant));
     html! {
         <Modal title={if has_goal { t!("ask-title") } else { t!("search-ask") }} on_close={props.on_close.clone()}>
             { match (&*declared, &vocabulary) {
@@ -211,10 +207,8 @@ fn SearchForm(props: &SearchFormProps) -> Html {
         if earlier.protocol == scene.protocol { earlier.parts.clone() } else { vec![QuestionPart::default()] }
     });
     let error = use_state(|| None::<Text>);
-    {
-        let form = form.clone();
-        use_effect_with(props.declared.clone(), move |_| form.set(first));
-    }
+    let setter = form.setter();
+    use_effect_with(props.declared.clone(), move |_| setter.set(first));
     let nodes = form.nodes(&props.declared, scene);
     let goal = props.vocabulary.as_ref().and_then(|vocabulary| vocabulary.condition(&parts, &nodes));
     let is_valid = form.is_valid() && goal.is_some() == props.vocabulary.is_some();
@@ -244,22 +238,20 @@ fn SearchForm(props: &SearchFormProps) -> Html {
                 <legend>{ t!("search-budget") }</legend>
                 <div class="counts">{ for COUNTED_FAULTS.iter().map(|(fault, words)| count(&form, *fault, words)) }</div>
                 <label class="check">
-                    <input type="checkbox" name="within-steps" checked={form.within_steps} onchange={change(&form, |form, event: Event| {
+                    <input type="checkbox" name="within-steps" checked={form.within_steps} onchange={edit_state(&form, |form, event: Event| {
                         form.within_steps = event.target_unchecked_into::<HtmlInputElement>().checked();
                     })} />{ " " }{ t!("search-within-steps") }
                 </label>
             </fieldset>
             <label class="field">{ t!("search-requests-asked") }
                 <textarea class="mono" name="requests" rows="2" placeholder={sample_request(scene)} value={form.requests.clone()}
-                    oninput={change(&form, |form, event: InputEvent| {
-                        form.requests = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-                    })} />
+                    oninput={edit_state(&form, |form, event: InputEvent| form.requests = field_value(event))} />
             </label>
             { start_field(&form) }
             { states(&form) }
         </>
     };
-    let (job, set_parts) = (form.job(&props.declared, None), parts.setter());
+    let job = form.job(&props.declared, None);
     let summary = t!(
         "ask-limits",
         servers = nodes.iter().filter(|node| !node.is_client()).count(),
@@ -270,7 +262,7 @@ fn SearchForm(props: &SearchFormProps) -> Html {
         <form class="search-form" onsubmit={submit} novalidate=true>
             if let Some(vocabulary) = &props.vocabulary {
                 <p>{ t!("ask-words") }</p>
-                { vocabulary.draw(&parts, &nodes, &Callback::from(move |parts| set_parts.set(parts))) }
+                { vocabulary.draw(&parts, &nodes, &set_state(&parts)) }
                 <p data-search-start="">{ match form.start {
                     SearchStart::Declared => t!("ask-from-declared", n = job.start.events),
                     SearchStart::Start => t!("ask-from-declared", n = 0_u32),
@@ -316,20 +308,6 @@ fn begin(
     });
 }
 
-/// A callback that updates the form after an event.
-fn change<E: 'static>(form: &UseStateHandle<Form>, change: impl Fn(&mut Form, E) + 'static) -> Callback<E> {
-    let form = form.clone();
-    Callback::from(move |event: E| {
-        let mut next = (*form).clone();
-        change(&mut next, event);
-        form.set(next);
-    })
-}
-
-fn chosen(event: &Event) -> Option<String> {
-    Some(event.target_unchecked_into::<HtmlSelectElement>().value()).filter(|value| !value.is_empty())
-}
-
 fn variant(form: &UseStateHandle<Form>, scene: &Scene, on_variant: &Callback<Option<String>>) -> Html {
     // A search from the cursor continues the run, so it uses the running variant.
     let (mutant, on_change) =
@@ -337,21 +315,24 @@ fn variant(form: &UseStateHandle<Form>, scene: &Scene, on_variant: &Callback<Opt
     crate::timed::setup::variant_choosers("search-variant", &scene.protocol, mutant.as_deref(), on_change)
 }
 
-fn property(form: &UseStateHandle<Form>, scene: &Scene) -> Html {
-    let choose = change(form, |form, event: Event| form.property = chosen(&event));
-    let mode = |mode: PropertyMode| match mode {
+pub fn mode_name(mode: PropertyMode) -> String {
+    match mode {
         PropertyMode::Always => t!("mode-always"),
         PropertyMode::Eventually => t!("mode-eventually"),
         PropertyMode::Sometimes => t!("mode-sometimes"),
-    };
+    }
+}
+
+fn property(form: &UseStateHandle<Form>, scene: &Scene) -> Html {
+    let choose = edit_state(form, |form, id: String| form.property = Some(id).filter(|id| !id.is_empty()));
     let searchable = scene.properties.iter().filter(|property| property.id != quorum_scene::REQUESTS_ANSWERED);
     html! {
         <label class="field">{ t!("search-property-asked") }
-            <select name="search-property" onchange={choose}>
+            <select name="search-property" onchange={choose.reform(field_value)}>
                 <option value="" selected={form.property.is_none()}>{ t!("search-any-property") }</option>
                 { for searchable.map(|property| html! {
                     <option value={property.id.clone()} selected={form.property.as_ref() == Some(&property.id)}>
-                        { say(&property.title) }{ " (" }{ mode(property.mode) }{ ")" }
+                        { say(&property.title) }{ " (" }{ mode_name(property.mode) }{ ")" }
                     </option>
                 }) }
             </select>
@@ -361,9 +342,7 @@ fn property(form: &UseStateHandle<Form>, scene: &Scene) -> Html {
 
 fn count(form: &UseStateHandle<Form>, fault: Fault, words: &'static str) -> Html {
     let typed = form.counts[fault as usize].clone();
-    let oninput = change(form, move |form, event: InputEvent| {
-        form.counts[fault as usize] = event.target_unchecked_into::<HtmlInputElement>().value();
-    });
+    let oninput = edit_state(form, move |form, event: InputEvent| form.counts[fault as usize] = field_value(event));
     html! {
         <label>
             { say(&Text::new(words)) }
@@ -378,7 +357,7 @@ fn start_field(form: &UseStateHandle<Form>) -> Html {
     let radio = |start: SearchStart, value: &'static str, words: String| {
         html! {
             <label class="check"><input type="radio" name="search-from" {value} checked={form.start == start}
-                onchange={change(form, move |form, _: Event| form.start = start)} />{ " " }{ words }</label>
+                onchange={edit_state(form, move |form, _: Event| form.start = start)} />{ " " }{ words }</label>
         }
     };
     html! {
@@ -392,9 +371,7 @@ fn start_field(form: &UseStateHandle<Form>) -> Html {
 }
 
 fn states(form: &UseStateHandle<Form>) -> Html {
-    let choose = change(form, |form, event: Event| {
-        form.states = chosen(&event).and_then(|value| value.parse().ok()).unwrap_or(form.states);
-    });
+    let choose = edit_state(form, |form, event: Event| form.states = field_value(event).parse().unwrap_or(form.states));
     html! {
         <label class="field">{ t!("search-states-max") }
             <select name="search-states" onchange={choose}>

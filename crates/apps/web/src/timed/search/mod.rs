@@ -4,5 +4,5 @@ mod conditions;
 mod dialog;
 mod status;
 
-pub use dialog::SearchDialog;
+pub use dialog::{SearchDialog, mode_name};
 pub use status::search_status;

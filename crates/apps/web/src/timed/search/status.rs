@@ -10,12 +10,13 @@ use web_sys::{HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::{Html, Properties, classes, component, html, use_effect_with, use_node_ref};
 
 use crate::{
+    platform::focus_on,
     t,
     timed::{
         run::{SearchState, Session},
         widgets::action_button,
     },
-    widgets::draw_icon,
+    widgets::{alert, draw_icon},
 };
 
 /// The panel for the current search. Empty if there is none.
@@ -24,14 +25,15 @@ pub fn search_status(session: &Session, scene: &Scene) -> Html {
     let dismiss = session.callback(|session, _| session.search.dismiss());
     let (body, state) = match &*search.state {
         SearchState::None => return Html::default(),
-        SearchState::Running { job, progress, spent_ms, paused } => (
-            running_status(session, job, progress.as_ref(), *spent_ms, *paused),
-            if *paused { "paused" } else { "under-way" },
-        ),
-        SearchState::Ended { job, progress, spent_ms, end } => {
-            (ended(session, scene, job, progress, *spent_ms, end), state_name(end))
+        SearchState::Running { job, progress, spent_ms, paused } => {
+            let figures = progress.as_ref().map(|progress| figures(job, progress, *spent_ms));
+            (running_status(session, figures, *paused), if *paused { "paused" } else { "under-way" })
         }
-        SearchState::Failed(why) => (html! { <p class="lost-ink" role="alert">{ say(why) }</p> }, "failed"),
+        SearchState::Ended { job, progress, spent_ms, end } => {
+            let result = ended(session, scene, job, progress, end);
+            (html! { <>{ result }{ figures(job, progress, *spent_ms) }</> }, state_name(end))
+        }
+        SearchState::Failed(why) => (alert(why), "failed"),
     };
     let notes = search.notes.borrow();
     let has_ended = !matches!(&*search.state, SearchState::Running { .. });
@@ -62,18 +64,14 @@ struct SearchStatusProps {
 fn SearchStatus(props: &SearchStatusProps) -> Html {
     crate::platform::use_translation();
     let place = use_node_ref();
-    {
-        let place = place.clone();
-        use_effect_with(props.has_ended, move |has_ended| {
-            let Some(section) = place.cast::<HtmlElement>() else { return };
-            if !has_ended {
-                let _unfocused = section.focus();
-            }
-            let options = ScrollIntoViewOptions::new();
-            options.set_block(ScrollLogicalPosition::Nearest);
-            section.scroll_into_view_with_scroll_into_view_options(&options);
-        });
-    }
+    use_effect_with((props.has_ended, place.clone()), |(has_ended, place)| {
+        if !has_ended {
+            focus_on(place);
+        }
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        place.cast::<HtmlElement>().inspect(|it| it.scroll_into_view_with_scroll_into_view_options(&options));
+    });
     html! {
         <section class="search" ref={place} tabindex="-1" aria-labelledby="search-title" data-search={props.state}>
             { props.children.clone() }
@@ -89,30 +87,23 @@ fn state_name(end: &SearchResult) -> &'static str {
     }
 }
 
-fn running_status(
-    session: &Session,
-    job: &SearchJob,
-    progress: Option<&SearchProgress>,
-    spent_ms: u32,
-    paused: bool,
-) -> Html {
-    let search = session.search.clone();
+/// There are no `figures` while the worker loads.
+fn running_status(session: &Session, figures: Option<Html>, paused: bool) -> Html {
+    let (search, is_loading) = (session.search.clone(), figures.is_none());
     let toggle = move |_| search.pause(!paused);
     let cancel = session.callback(|session, ()| session.search.dismiss());
-    let words = if paused {
-        t!("search-paused")
-    } else if progress.is_none() {
-        t!("search-loading")
-    } else {
-        t!("search-running")
+    let words = match () {
+        () if paused => t!("search-paused"),
+        () if is_loading => t!("search-loading"),
+        () => t!("search-running"),
     };
     html! {
         <>
             <p role="status">{ words }</p>
             if !paused { <progress aria-label={t!("search-running")} /> }
-            { for progress.map(|progress| figures(job, progress, spent_ms)) }
+            { for figures }
             <p class="line">
-                <button class="btn small" data-action="pause-search" aria-pressed={paused.to_string()} disabled={progress.is_none()} onclick={toggle}>
+                <button class="btn small" data-action="pause-search" aria-pressed={paused.to_string()} disabled={is_loading} onclick={toggle}>
                     { draw_icon(if paused { "play" } else { "pause" }) }{ if paused { t!("search-resume") } else { t!("search-pause") } }
                 </button>
                 { action_button("btn small quiet", "cancel-search", None, t!("search-cancel"), cancel) }
@@ -140,14 +131,7 @@ fn figures(job: &SearchJob, progress: &SearchProgress, spent_ms: u32) -> Html {
     }
 }
 
-fn ended(
-    session: &Session,
-    scene: &Scene,
-    job: &SearchJob,
-    progress: &SearchProgress,
-    spent_ms: u32,
-    end: &SearchResult,
-) -> Html {
+fn ended(session: &Session, scene: &Scene, job: &SearchJob, progress: &SearchProgress, end: &SearchResult) -> Html {
     let (class, icon, words) = match end {
         SearchResult::Found(_) if job.goal().is_some() => ("clean", "check", t!("ask-yes")),
         SearchResult::Complete { .. } if job.goal().is_some() => ("clean", "close", t!("ask-no", n = progress.states)),
@@ -167,7 +151,6 @@ fn ended(
         <>
             <p class={classes!("end", class)} role="status">{ draw_icon(icon) }<span>{ words }</span></p>
             if let SearchResult::Found(found) = end { { found_run(session, found, job.goal().is_some()) } } else { { scope(session, scene, job) } }
-            { figures(job, progress, spent_ms) }
         </>
     }
 }

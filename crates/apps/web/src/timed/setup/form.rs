@@ -119,13 +119,12 @@ impl Form {
         match field {
             Field::Servers | Field::Clients => {
                 let Some(count) = self.count(field) else { return Some(Text::new("form-count")) };
-                let listing = listing(&self.protocol)?;
-                let (id, allowed) = if field == Field::Servers {
-                    ("form-servers", listing.servers)
-                } else {
-                    ("form-clients", listing.clients)
+                let (id, allowed) = match field {
+                    Field::Servers => ("form-servers", listing(&self.protocol)?.servers),
+                    _ => ("form-clients", listing(&self.protocol)?.clients),
                 };
-                (!allowed.contains(&count)).then(|| range(id, *allowed.start(), *allowed.end()))
+                let (min, max) = (u32::from(*allowed.start()), u32::from(*allowed.end()));
+                (!allowed.contains(&count)).then(|| Text::new(id).with("min", min).with("max", max))
             }
             Field::Latency | Field::Jitter => self.span(field).is_none().then(|| Text::new("form-span")),
             Field::Loss | Field::Duplication => self.share_ppm(field).is_none().then(|| Text::new("form-share")),
@@ -176,14 +175,9 @@ impl Form {
     }
 
     fn share_ppm(&self, field: Field) -> Option<u32> {
-        number(self.get(field))
-            .filter(|percent| (0.0..=100.0).contains(percent))
-            .map(|percent| (percent * 1e4).round() as u32)
+        let percent = number(self.get(field)).filter(|percent| (0.0..=100.0).contains(percent))?;
+        Some((percent * 1e4).round() as u32)
     }
-}
-
-fn range(id: &str, min: u8, max: u8) -> Text {
-    Text::new(id).with("min", u32::from(min)).with("max", u32::from(max))
 }
 
 /// Reads a number with a decimal point or a decimal comma.

@@ -9,14 +9,14 @@ use form::{Field, Form, PRESETS};
 use quorum_kernel::{Setting, Text};
 use quorum_protocol_list::{IDS, listing, protocols};
 use quorum_scene::{Link, Scenario, SettingView, i18n::say};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlInputElement;
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, TargetCast, UseStateHandle, component, hook,
     html, use_effect_with, use_memo, use_mut_ref, use_state,
 };
 
 use crate::{
-    platform::focus,
+    platform::{edit_state, field_value, focus, set_state},
     t,
     timed::{run::selection::Variant, widgets::draw_seed},
     widgets::draw_icon,
@@ -48,11 +48,9 @@ pub fn SetupPanel(props: &SetupPanelProps) -> Html {
     let form = use_form(&props.scenario);
     // Empty fields only count as errors once the reader has tried to run the cluster.
     let submitted = use_state(|| false);
-    {
-        let on_variant = props.on_variant.clone();
-        let variant = Variant { protocol: form.protocol.clone(), mutant: form.mutant.clone() };
-        use_effect_with(variant, move |variant| on_variant.emit(variant.clone()));
-    }
+    let variant = Variant { protocol: form.protocol.clone(), mutant: form.mutant.clone() };
+    let on_variant = props.on_variant.clone();
+    use_effect_with(variant, move |variant| on_variant.emit(variant.clone()));
     let chosen = register.iter().find(|view| view.id == form.protocol);
     let settings = chosen.map(|view| view.settings.clone()).unwrap_or_default();
     let has_wrong_setting = settings.iter().any(|view| form.setting_error(&view.setting).is_some());
@@ -69,8 +67,8 @@ pub fn SetupPanel(props: &SetupPanelProps) -> Html {
         }
     };
     let choose_protocol =
-        edit(&form, |form, id: String| *form = Form::of(&default_scenario(Some(&id)))).reform(chosen_value);
-    let on_variants = edit(&form, |form, mutant| form.mutant = mutant);
+        set_state(&form).reform(|event: Event| Form::of(&default_scenario(Some(&field_value(event)))));
+    let on_variants = edit_state(&form, |form, mutant| form.mutant = mutant);
     let row = |field: Field, words: String| input(&form, field, words, *submitted);
     html! {
         <form class="setup" onsubmit={submit} novalidate=true>
@@ -110,7 +108,7 @@ pub fn SetupPanel(props: &SetupPanelProps) -> Html {
                 <div class="field seed-row">
                     { row(Field::Seed, t!("seed-field")) }
                     <button type="button" class="icon-btn" data-action="draw-seed" aria-label={t!("seed-draw")} title={t!("seed-draw")}
-                        onclick={edit(&form, |form, _| form.set(Field::Seed, draw_seed()))}>{ draw_icon("dice") }</button>
+                        onclick={edit_state(&form, |form, _| form.set(Field::Seed, draw_seed()))}>{ draw_icon("dice") }</button>
                     <small>{ t!("seed-words") }</small>
                 </div>
                 if let Some(open) = chosen.filter(|view| view.id == props.scenario.protocol) {
@@ -128,35 +126,13 @@ pub fn SetupPanel(props: &SetupPanelProps) -> Html {
 #[hook]
 fn use_form(scenario: &Scenario) -> UseStateHandle<Form> {
     let form = use_state(|| Form::of(scenario));
-    let last = use_mut_ref(|| scenario.clone());
-    {
-        let form = form.clone();
-        use_effect_with(scenario.clone(), move |scenario| {
-            let before = last.replace(scenario.clone());
-            if form.matches(&before) {
-                form.set(Form::of(scenario));
-            }
-        });
-    }
+    let (last, edited) = (use_mut_ref(|| scenario.clone()), form.clone());
+    use_effect_with(scenario.clone(), move |scenario| {
+        if edited.matches(&last.replace(scenario.clone())) {
+            edited.set(Form::of(scenario));
+        }
+    });
     form
-}
-
-/// A callback that updates the form after an event.
-fn edit<E>(form: &UseStateHandle<Form>, change: impl Fn(&mut Form, E) + 'static) -> Callback<E> {
-    let form = form.clone();
-    Callback::from(move |event| {
-        let mut next = (*form).clone();
-        change(&mut next, event);
-        form.set(next);
-    })
-}
-
-fn typed_text(event: InputEvent) -> String {
-    event.target_unchecked_into::<HtmlInputElement>().value()
-}
-
-fn chosen_value(event: Event) -> String {
-    event.target_unchecked_into::<HtmlSelectElement>().value()
 }
 
 const fn name(field: Field) -> &'static str {
@@ -176,7 +152,7 @@ fn input(form: &UseStateHandle<Form>, field: Field, words: String, submitted: bo
     let name = name(field);
     let typed = form.get(field).to_owned();
     let error = form.error(field).filter(|_| submitted || !typed.is_empty());
-    let oninput = edit(form, move |form, event| form.set(field, typed_text(event)));
+    let oninput = edit_state(form, move |form, event: InputEvent| form.set(field, field_value(event)));
     let error_id = format!("fault-{name}");
     html! {
         <label>
@@ -194,7 +170,7 @@ fn setting_row(form: &UseStateHandle<Form>, view: &SettingView) -> Html {
     let SettingView { setting, title: words, values } = view;
     let Setting { id, min, max, .. } = *setting;
     let error = form.setting_error(setting);
-    let set = edit(form, move |form, typed| form.set_setting(id, typed));
+    let set = edit_state(form, move |form, typed| form.set_setting(id, typed));
     if setting.is_switch() {
         let checked = form.setting(setting).trim() == "1";
         let onchange = set
@@ -205,7 +181,7 @@ fn setting_row(form: &UseStateHandle<Form>, view: &SettingView) -> Html {
     }
     if !values.is_empty() {
         let chosen = form.setting(setting);
-        let onchange = set.reform(chosen_value);
+        let onchange = set.reform(field_value);
         let values = (min..).zip(values).map(|(value, name)| (value.to_string(), name));
         return html! {
             <label class="field">{ say(words) }
@@ -215,7 +191,7 @@ fn setting_row(form: &UseStateHandle<Form>, view: &SettingView) -> Html {
             </label>
         };
     }
-    let oninput = set.reform(typed_text);
+    let oninput = set.reform(field_value);
     let error_id = format!("fault-{id}");
     html! {
         <label class="field">
@@ -235,7 +211,7 @@ fn presets(form: &UseStateHandle<Form>) -> Html {
         let (id, wanted) = (*id, *wanted);
         html! {
             <button type="button" key={id} class="btn small" data-preset={id} aria-pressed={(link == Some(wanted)).to_string()}
-                onclick={edit(form, move |form, _| form.set_link(wanted))}>{ say(&Text::new(id)) }</button>
+                onclick={edit_state(form, move |form, _| form.set_link(wanted))}>{ say(&Text::new(id)) }</button>
         }
     };
     html! { <div class="presets" role="group" aria-label={t!("network")}>{ for PRESETS.iter().map(preset) }</div> }

@@ -3,10 +3,9 @@
 use quorum_kernel::joined_ids;
 use quorum_protocol_list::listing;
 use quorum_scene::i18n::say;
-use web_sys::HtmlSelectElement;
-use yew::{Callback, Event, Html, TargetCast, html};
+use yew::{Callback, Event, Html, html};
 
-use crate::{t, timed::run::controls::join_variants};
+use crate::{platform::field_value, t, timed::run::controls::join_variants};
 
 /// One list for each chosen variant, and an empty one. Without `on_change`, they only show the choice.
 pub fn variant_choosers(
@@ -23,7 +22,7 @@ pub fn variant_choosers(
         let changed = move |event: Event| {
             let mut all = all.clone();
             all.resize(all.len().max(place + 1), String::new());
-            all[place] = event.target_unchecked_into::<HtmlSelectElement>().value();
+            all[place] = field_value(event);
             join_variants(&protocol, &all)
         };
         let offered = known.iter().filter(|(id, _)| Some(id) == own || !chosen.contains(id));

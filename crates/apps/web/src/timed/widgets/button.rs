@@ -1,7 +1,6 @@
-//! The usual button, and the focus.
+//! The usual button.
 
-use web_sys::HtmlElement;
-use yew::{Callback, Html, NodeRef, html};
+use yew::{Callback, Html, html};
 
 use crate::widgets::draw_icon;
 
@@ -14,9 +13,4 @@ pub fn action_button(
     press: Callback<()>,
 ) -> Html {
     html! { <button {class} data-action={action} onclick={press.reform(|_| ())}>{ icon.map(draw_icon) }{ words }</button> }
-}
-
-/// Focuses the element behind a ref, if it's there.
-pub fn focus_on(target: &NodeRef) {
-    let _unfocused = target.cast::<HtmlElement>().map(|element| element.focus());
 }

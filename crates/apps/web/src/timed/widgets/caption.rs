@@ -64,11 +64,8 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
 
 /// Joins sentences into one line, without full stops.
 pub fn headline(sentences: &[Text]) -> String {
-    sentences
-        .iter()
-        .map(|text| pressed_button(text).unwrap_or_else(|| with_node_names(say(text).trim_end_matches(['.', '。']))))
-        .collect::<Vec<_>>()
-        .join(" · ")
+    let words = |text| pressed_button(text).unwrap_or_else(|| with_node_names(say(text).trim_end_matches(['.', '。'])));
+    Vec::from_iter(sentences.iter().map(words)).join(" · ")
 }
 
 /// An event's headline in a list.

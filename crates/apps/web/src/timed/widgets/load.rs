@@ -2,10 +2,13 @@
 
 use quorum_kernel::inspect::Dial;
 use quorum_scene::{LoadView, Trend, TrendLine, i18n::say};
-use web_sys::HtmlInputElement;
-use yew::{Callback, Event, Html, InputEvent, Properties, TargetCast, classes, component, html, use_state_eq};
+use yew::{Callback, Event, Html, InputEvent, Properties, classes, component, html, use_state_eq};
 
-use crate::{t, widgets::tone_class};
+use crate::{
+    platform::{field_value, set_state},
+    t,
+    widgets::tone_class,
+};
 
 /// The height of a chart in its own units.
 const HEIGHT: u64 = 100;
@@ -68,20 +71,13 @@ struct SliderProps {
 fn Slider(SliderProps { dial, on_action }: &SliderProps) -> Html {
     crate::platform::use_translation();
     let dragged = use_state_eq(|| None::<usize>);
-    let position = |event: &Event| event.target_unchecked_into::<HtmlInputElement>().value().parse::<usize>().ok();
-    let oninput = {
-        let dragged = dragged.clone();
-        move |event: InputEvent| dragged.set(position(&event))
-    };
-    let onchange = {
-        let (stops, on_action, dragged) = (dial.stops.clone(), on_action.clone(), dragged.clone());
-        move |event: Event| {
-            position(&event)
-                .and_then(|at| stops.get(at))
-                .into_iter()
-                .for_each(|(_, label)| on_action.emit(label.clone()));
-            dragged.set(None);
+    let oninput = set_state(&dragged).reform(|event: InputEvent| field_value(event).parse().ok());
+    let (stops, on_action, setter) = (dial.stops.clone(), on_action.clone(), dragged.setter());
+    let onchange = move |event: Event| {
+        if let Some((_, label)) = field_value(event).parse().ok().and_then(|at: usize| stops.get(at)) {
+            on_action.emit(label.clone());
         }
+        setter.set(None);
     };
     let value = say(dragged.and_then(|at| dial.stops.get(at)).map_or(&dial.value, |(value, _)| value));
     let list = format!("stops-{}", dial.id);

@@ -1,10 +1,10 @@
 //! The seed of the run: the reader can see it, type another one, or draw a new one.
 
-use web_sys::{HtmlInputElement, KeyboardEvent, MouseEvent};
+use web_sys::{HtmlInputElement, MouseEvent};
 use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_effect_with, use_node_ref, use_state_eq};
 
-use super::focus_on;
-use crate::{t, widgets::draw_icon};
+use super::{Popover, use_popover};
+use crate::{platform::browser::select_text, t, widgets::draw_icon};
 
 #[derive(Properties, PartialEq)]
 pub struct SeedButtonProps {
@@ -18,27 +18,14 @@ pub struct SeedButtonProps {
 #[component]
 pub fn SeedButton(props: &SeedButtonProps) -> Html {
     crate::platform::use_translation();
-    let open = use_state_eq(|| false);
-    let wrong = use_state_eq(|| false);
-    let button = use_node_ref();
-    let input = use_node_ref();
-    {
-        let input = input.clone();
-        use_effect_with(*open, move |open| {
-            if let Some(input) = input.cast::<HtmlInputElement>().filter(|_| *open) {
-                let _unfocused = input.focus();
-                input.select();
-            }
-        });
-    }
-    let close = {
-        let (open, wrong, button) = (open.clone(), wrong.clone(), button.clone());
-        Callback::from(move |()| {
-            open.set(false);
-            wrong.set(false);
-            focus_on(&button);
-        })
-    };
+    let Popover { is_open, button, toggle, close, on_escape } = use_popover();
+    let (wrong, input) = (use_state_eq(|| false), use_node_ref());
+    let (field, setter) = (input.clone(), wrong.setter());
+    // The field only exists while the panel is open.
+    use_effect_with(is_open, move |_| {
+        setter.set(false);
+        select_text(field.get());
+    });
     let reset = {
         let (close, on_reset) = (close.clone(), props.on_reset.clone());
         Callback::from(move |seed: String| {
@@ -57,30 +44,16 @@ pub fn SeedButton(props: &SeedButtonProps) -> Html {
             }
         }
     };
-    let escape = {
-        let close = close.clone();
-        move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
-                event.prevent_default();
-                close.emit(());
-            }
-        }
-    };
-    let toggle = {
-        let open = open.clone();
-        move |_| open.set(!*open)
-    };
     let same = props.seed.clone();
     let restart = |action: &'static str, icon: &str, words: String, onclick: Callback<MouseEvent>| {
         html! { <button type="button" class="btn small" data-action={action} {onclick}>{ draw_icon(icon) }{ words }</button> }
     };
     html! {
-        <div class="seed" onkeydown={escape}>
-            <button ref={button} class="btn small" data-action="seed" aria-haspopup="dialog" aria-expanded={open.to_string()}
-                onclick={toggle}>
+        <div class="seed" onkeydown={on_escape}>
+            <button ref={button} class="btn small" data-action="seed" aria-haspopup="dialog" aria-expanded={is_open.to_string()} onclick={toggle}>
                 { draw_icon("seed") }<span class="word">{ t!("seed") }</span><span class="mono">{ &props.seed }</span>
             </button>
-            if *open {
+            if is_open {
                 <div class="veil" onclick={close.reform(|_| ())} />
                 <form class="popover" role="dialog" aria-label={t!("seed-title")} onsubmit={submit} novalidate=true>
                     <p>{ t!("seed-words") }</p>

@@ -4,14 +4,14 @@ use std::cell::RefCell;
 
 use quorum_board::table::Mood;
 use quorum_kernel::{NodeId, Text};
-use quorum_scene::{NodeStatus, NodeView, Scene, i18n::say};
-use yew::{Callback, Html, classes, html};
+use quorum_scene::{NodeStatus, NodeView, i18n::say};
+use yew::{Html, classes, html};
 
 use crate::{
     board::seat::{Fault, Seat},
     t,
     timed::{
-        board::PlacedMove,
+        board::{FloorProps, PlacedMove},
         run::{controls::node_of, is_cut, selection::Selection},
     },
     widgets::{draw_icon, event_icon},
@@ -19,18 +19,14 @@ use crate::{
 
 /// The nodes of a scene, and which of them a picture has drawn so far.
 pub struct Cast<'a> {
-    pub scene: &'a Scene,
-    /// The nodes that the reader can choose.
-    pub choices: &'a [NodeId],
-    pub moves: &'a [PlacedMove],
-    pub on_select: &'a Callback<Selection>,
+    pub floor: &'a FloorProps,
     pub drawn: RefCell<Vec<NodeId>>,
 }
 
 impl Cast<'_> {
     /// A node with a few words below its name. A fault takes their place.
     pub fn actor(&self, id: NodeId, status: Option<&Text>) -> Html {
-        let Some(node) = node_of(self.scene, id) else { return Html::default() };
+        let Some(node) = node_of(&self.floor.scene, id) else { return Html::default() };
         self.drawn.borrow_mut().push(id);
         let (fault, words) = match node.status {
             NodeStatus::Down => (Some(Fault::Down), Some(t!("stage-down"))),
@@ -41,16 +37,16 @@ impl Cast<'_> {
         let trace = node.trace.as_ref().filter(|_| fault.is_none()).map(|trace| {
             html! { <span class="trace">{ draw_icon(event_icon(trace.icon)) }{ say(&trace.words) }</span> }
         });
-        let mut stakes = self.scene.lesson.iter().flat_map(|lesson| &lesson.stakes);
+        let mut stakes = self.floor.scene.lesson.iter().flat_map(|lesson| &lesson.stakes);
         let is_hurt = stakes.any(|stake| stake.is_broken && stake.owner.is_none_or(|owner| owner == id));
-        let tap = html! { <button class="tap" aria-label={t!("screen-choose-node", node = id)} onclick={self.on_select.reform(move |_| Selection::Node(id))} /> };
+        let tap = html! { <button class="tap" aria-label={t!("screen-choose-node", node = id)} onclick={self.floor.on_select.reform(move |_| Selection::Node(id))} /> };
         let seat = Seat {
             mood: if is_hurt { Mood::Hurt } else { Mood::Calm },
             fault,
             class: classes!("actor"),
             line: html! { <><span>{ words }</span>{ trace }</> },
-            verbs: PlacedMove::on(self.moves, Some(id)).into_iter().collect(),
-            body: if self.choices.contains(&id) { tap } else { Html::default() },
+            verbs: PlacedMove::on(&self.floor.moves, Some(id)).into_iter().collect(),
+            body: if self.floor.choices.contains(&id) { tap } else { Html::default() },
             ..Seat::new(id)
         };
         html! { <>{ seat.draw() }</> }
@@ -58,15 +54,15 @@ impl Cast<'_> {
 
     /// Whether messages in this direction are lost.
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        is_cut(&self.scene.links, from, to)
+        is_cut(&self.floor.scene.links, from, to)
     }
 
     /// The nodes that the picture hasn't drawn. A lesson leaves them out, unless one has a move.
     pub fn bystanders(&self) -> Html {
-        let others = Vec::from_iter(self.scene.nodes.iter().filter(|node| !self.drawn.borrow().contains(&node.id)));
+        let FloorProps { scene, moves, choices, .. } = self.floor;
+        let others = Vec::from_iter(scene.nodes.iter().filter(|node| !self.drawn.borrow().contains(&node.id)));
         let is_needed = |node: &&NodeView| {
-            let has_move = self.moves.iter().any(|own| own.node == Some(node.id));
-            self.scene.lesson.is_none() || has_move || self.choices.contains(&node.id)
+            scene.lesson.is_none() || moves.iter().any(|own| own.node == Some(node.id)) || choices.contains(&node.id)
         };
         let draw = |node: &&NodeView| html! { <li>{ self.actor(node.id, None) }</li> };
         html! { if others.iter().any(is_needed) { <ul class="bystanders">{ for others.iter().map(draw) }</ul> } }

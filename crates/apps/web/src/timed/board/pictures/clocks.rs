@@ -99,11 +99,9 @@ fn interval(axis: Axis, (error, uncertainty): (i32, u32)) -> Html {
 fn draw_stamps(axis: Axis, stamps: &[Stamp]) -> Html {
     // A moment makes room for the next one, because their order matters more than their distance.
     let real = |stamp: &Stamp| {
-        let later = stamps
-            .iter()
-            .filter(|other| other.at > stamp.at)
-            .map(|other| axis.place(f64::from(other.at)) - END_PERCENT);
-        later.fold(axis.place(f64::from(stamp.at)), f64::min).max(0.0)
+        let later = stamps.iter().filter(|other| other.at > stamp.at);
+        let limits = later.map(|other| axis.place(f64::from(other.at)) - END_PERCENT);
+        limits.fold(axis.place(f64::from(stamp.at)), f64::min).max(0.0)
     };
     let places = |stamp: &Stamp| (real(stamp), axis.place(stamp.claimed as f64));
     let line = |stamp: &Stamp| {

@@ -38,16 +38,16 @@ pub fn picture_stage(floor: FloorProps) -> Html {
 }
 
 #[component]
-fn StyledPicture(FloorProps { scene, on_select, choices, moves, .. }: &FloorProps) -> Html {
+fn StyledPicture(floor: &FloorProps) -> Html {
     crate::platform::use_translation();
-    let (figure, drawn_us) = (use_node_ref(), scene.clock.now_us as f64);
+    let (scene, figure, drawn_us) = (&floor.scene, use_node_ref(), floor.scene.clock.now_us as f64);
     let mut painters = Painters::at(use_context::<Frames>().map_or(drawn_us, |frames| frames.now()));
     // Between two scenes, the style sheet moves everything on a time axis by this many milliseconds.
     let painted = figure.clone();
     painters.add(move |now| set(&painted, "style", &format!("--passed:{:.1}", (now - drawn_us) / 1_000.0)));
     use_painters(painters);
     let Some((view, PictureView { picture, .. })) = picture_of(scene) else { return Html::default() };
-    let cast = Cast { scene, choices, moves, on_select, drawn: Default::default() };
+    let cast = Cast { floor, drawn: Default::default() };
     let content = match picture {
         Picture::Clocks(all) => clocks::draw(&cast, all, drawn_us / 1_000.0),
         Picture::Flow(all) => flow::draw(&cast, all, drawn_us / 1_000.0),

@@ -16,11 +16,8 @@ pub fn draw(cast: &Cast<'_>, Spans { title, length, deadline, rows }: &Spans) ->
         let lanes = lanes(spans);
         let bar = |(&Span { start, dequeued, end, state }, lane): (&Span, &usize)| {
             let queued = 100.0 * f64::from(dequeued - start) / f64::from(end - start).max(1.0);
-            let style = format!(
-                "left:{:.2}%;width:{:.2}%;--lane:{lane};--queued:{queued:.1}%",
-                percent(start),
-                percent(end - start)
-            );
+            let (left, width) = (percent(start), percent(end - start));
+            let style = format!("left:{left:.2}%;width:{width:.2}%;--lane:{lane};--queued:{queued:.1}%");
             html! { <i class="bar" data-state={describe(state).0} {style} /> }
         };
         let style = format!("--depth:{depth};--lanes:{}", lanes.iter().max().map_or(1, |last| last + 1));

@@ -46,13 +46,11 @@ pub fn Lanes(props: &LanesProps) -> Html {
     let scale = axis.scale(scene, width);
     let mut painters = Painters::default();
     let cursor = NodeRef::default();
-    {
-        let cursor = cursor.clone();
-        painters.add(move |now_us| {
-            let x = scale.x(now_us).clamp(-20.0, scale.width);
-            set(&cursor, "style", &format!("transform:translateX({x:.1}px)"));
-        });
-    }
+    let painted = cursor.clone();
+    painters.add(move |now_us| {
+        let x = scale.x(now_us).clamp(-20.0, scale.width);
+        set(&painted, "style", &format!("transform:translateX({x:.1}px)"));
+    });
     let now_us = scene.clock.now_us;
     let drawn: Vec<Html> =
         lanes.lanes.iter().map(|lane| draw_lane(lane, &scale, now_us, motion, &mut painters)).collect();

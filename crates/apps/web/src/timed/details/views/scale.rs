@@ -72,15 +72,8 @@ impl Scale {
 
 /// Rounds up to the next of 1, 2, 5, 10, 20, 50, …
 fn nice_up(us: u64) -> u64 {
-    let mut unit = 1;
-    loop {
-        for factor in [1, 2, 5] {
-            if unit * factor >= us {
-                return unit * factor;
-            }
-        }
-        unit *= 10;
-    }
+    let mut nice = (0..).flat_map(|power| [1, 2, 5].map(|factor| factor * 10_u64.pow(power)));
+    nice.find(|nice| *nice >= us).expect("the numbers keep growing")
 }
 
 #[cfg(test)]

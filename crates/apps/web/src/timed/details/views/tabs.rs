@@ -2,20 +2,21 @@
 
 use quorum_kernel::Text;
 use quorum_scene::{Scene, ViewTab, i18n::say};
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, KeyboardEvent};
+use web_sys::KeyboardEvent;
 use yew::{Callback, Html, NodeRef, html};
 
-use crate::{t, widgets::draw_icon};
+use crate::{
+    platform::{find_all, focused_among},
+    t,
+    widgets::draw_icon,
+};
 
 /// The tabs of these views.
 pub fn view_tabs(scene: &Scene, views: &[&ViewTab], on_view: &Callback<Option<String>>) -> Html {
     let open = scene.view.as_ref().map(|view| view.id.as_str());
     let list = NodeRef::default();
-    let onkeydown = {
-        let list = list.clone();
-        move |event: KeyboardEvent| step(&event, &list)
-    };
+    let tabs = list.clone();
+    let onkeydown = move |event: KeyboardEvent| step(&event, &tabs);
     let tab = |id: &str, words: String, alarm: Option<&Text>| {
         let (here, name, wanted) = (open == Some(id), id.to_owned(), id.to_owned());
         let onclick = on_view.reform(move |_| Some(wanted.clone()));
@@ -36,12 +37,8 @@ pub fn view_tabs(scene: &Scene, views: &[&ViewTab], on_view: &Callback<Option<St
 
 /// Arrow keys, Home and End move to another tab and open it.
 fn step(event: &KeyboardEvent, list: &NodeRef) {
-    let Some(found) = list.cast::<HtmlElement>().and_then(|list| list.query_selector_all("[role=tab]").ok()) else {
-        return;
-    };
-    let tabs: Vec<HtmlElement> = (0..found.length()).filter_map(|i| found.item(i)?.dyn_into().ok()).collect();
-    let focused = gloo::utils::document().active_element();
-    let Some(at) = tabs.iter().position(|tab| focused.as_ref() == Some(tab.as_ref())) else { return };
+    let tabs = find_all(list.cast(), "[role=tab]");
+    let Some(at) = focused_among(&tabs) else { return };
     let to = match event.key().as_str() {
         "ArrowLeft" => (at + tabs.len() - 1) % tabs.len(),
         "ArrowRight" => (at + 1) % tabs.len(),

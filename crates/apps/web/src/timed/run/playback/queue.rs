@@ -118,10 +118,8 @@ impl CommandQueue {
     }
 
     fn is_action_waiting(&self) -> bool {
-        self.waiting
-            .borrow()
-            .iter()
-            .any(|queued| matches!(queued, (Command::Act { .. } | Command::Go, Recipient::Page)))
+        let is_action = |queued: &QueuedCommand| matches!(queued, (Command::Act { .. } | Command::Go, Recipient::Page));
+        self.waiting.borrow().iter().any(is_action)
     }
 
     fn show(&self, answer: Answer) {

@@ -45,11 +45,8 @@ impl Session {
     /// Opens the step that's this many steps further, if there is one.
     pub fn skip_steps(&self, steps: i32) {
         let Some(lesson) = self.state.scene.as_ref().and_then(|scene| scene.lesson.as_ref()) else { return };
-        if let Some(index) =
-            lesson.step.checked_add_signed(steps).filter(|index| (*index as usize) < lesson.steps.len())
-        {
-            self.lesson_command(Command::Step { index });
-        }
+        let index = lesson.step.checked_add_signed(steps).filter(|index| (*index as usize) < lesson.steps.len());
+        index.into_iter().for_each(|index| self.lesson_command(Command::Step { index }));
     }
 
     /// Pauses, and performs the actions of one move.

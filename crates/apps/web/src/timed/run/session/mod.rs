@@ -171,34 +171,24 @@ impl Session {
 #[hook]
 pub fn use_session(opening: Option<Rc<Command>>) -> Session {
     let state = use_reducer(AppState::default);
-    let session = {
-        let dispatch = state.dispatcher();
-        let fixed = use_memo((), move |()| {
-            let frames = Frames::default();
-            let queue = Rc::new(CommandQueue::new(frames.clone(), dispatch));
-            (frames, queue)
+    let (frames, dispatch) = ((*use_memo((), |()| Frames::default())).clone(), state.dispatcher());
+    let queue = use_memo((), |()| CommandQueue::new(frames.clone(), dispatch));
+    let session = Session { state, frames, search: use_search(), queue };
+    let opened = session.clone();
+    use_effect_with(opening, move |opening| {
+        let queue = Rc::downgrade(&opened.queue);
+        opened.frames.on_due(move |due| {
+            let command = match due {
+                Due::Advance(to_us) => Command::Advance { to_us },
+                Due::Arrived => Command::Forward,
+            };
+            queue.upgrade().inspect(|queue| queue.ask((command, Recipient::Time)));
         });
-        Session { state, frames: fixed.0.clone(), search: use_search(), queue: fixed.1.clone() }
-    };
-    {
-        let session = session.clone();
-        use_effect_with(opening, move |opening| {
-            let queue = Rc::downgrade(&session.queue);
-            session.frames.on_due(move |due| {
-                if let Some(queue) = queue.upgrade() {
-                    let command = match due {
-                        Due::Advance(to_us) => Command::Advance { to_us },
-                        Due::Arrived => Command::Forward,
-                    };
-                    queue.ask((command, Recipient::Time));
-                }
-            });
-            if let Some(command) = opening {
-                session.halt();
-                session.ask((**command).clone());
-            }
-        });
-    }
+        if let Some(command) = opening {
+            opened.halt();
+            opened.ask((**command).clone());
+        }
+    });
     use_search_of_step(&session);
     use_requested_mode(&session);
     let frames = session.frames.clone();

@@ -62,10 +62,8 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
     let on_options = session.callback(|session, options| session.ask_here(Command::Diagram(options)));
     let (shows_cursor, on_scroll) = use_scrolling(&view, diagram, &scene.clock, &on_options);
     let on_export = exporter(session, scene, &area);
-    let on_zoom = {
-        let view = view.clone();
-        Callback::from(move |factor| view.zoom_by(factor, None))
-    };
+    let zooming = view.clone();
+    let on_zoom = Callback::from(move |factor| zooming.zoom_by(factor, None));
 
     let draw_tools = {
         let (scene, diagram) = (scene.clone(), diagram.clone());

@@ -111,12 +111,8 @@ impl Picture<'_> {
             let from = places.next()?;
             Some(format!("M{from:.1} {:.1}H{:.1}", self.paper.y(side, node), places.next_back().unwrap_or(from)))
         };
-        let lines = self
-            .paper
-            .diagram
-            .nodes
-            .iter()
-            .flat_map(|node| [line(*node, Relation::Cause), line(*node, Relation::Effect)]);
+        let nodes = self.paper.diagram.nodes.iter();
+        let lines = nodes.flat_map(|node| [line(*node, Relation::Cause), line(*node, Relation::Effect)]);
         html! { <path class="lane-related" d={lines.flatten().collect::<String>()} /> }
     }
 
@@ -239,14 +235,12 @@ impl Picture<'_> {
                 (line, format!("translate({:.1} {:.1})", at.x, at.y))
             };
             let (line, transform) = place(painters.now());
-            {
-                let (trail, glyph) = (trail.clone(), glyph.clone());
-                painters.add(move |now_us| {
-                    let (line, transform) = place(now_us);
-                    set(&trail, "d", &line);
-                    set(&glyph, "transform", &transform);
-                });
-            }
+            let painted = (trail.clone(), glyph.clone());
+            painters.add(move |now_us| {
+                let (line, transform) = place(now_us);
+                set(&painted.0, "d", &line);
+                set(&painted.1, "transform", &transform);
+            });
             let related = if self.is_related(Side::Current, message) { " related" } else { "" };
             html! {
                 <g key={key(message)} class={format!("moving {}{related}", tone_class(message.look.tone))}>

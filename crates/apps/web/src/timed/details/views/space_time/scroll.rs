@@ -2,14 +2,12 @@
 
 use std::{cell::Cell, rc::Rc, sync::Arc};
 
-use gloo::events::{EventListener, EventListenerOptions};
 use quorum_scene::{Clock, DiagramOptions, SpaceTime};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, WheelEvent};
+use web_sys::{HtmlElement, WheelEvent};
 use yew::{Callback, NodeRef, UseStateHandle, hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
 
 use super::paper::MARGIN;
-use crate::platform::use_after_layout;
+use crate::platform::{intercept_as, use_after_layout, use_listeners, use_stable};
 
 /// The smallest and the largest zoom.
 const ZOOM: (f64, f64) = (0.5, 4.0);
@@ -39,15 +37,14 @@ pub fn use_view(frame: &NodeRef, diagram: &SpaceTime) -> View {
     let fixed = use_memo((), |()| Cell::new(None));
     let zoom = (*chosen).min(WIDTH_MAX / f64::from(diagram.width.max(1)));
     let view = View { frame: frame.clone(), zoom, chosen, fixed };
-    {
-        let view = view.clone();
-        use_effect_with(zoom, move |zoom| {
-            if let (Some((x, left)), Some(frame)) = (view.fixed.take(), view.element()) {
-                frame.set_scroll_left((MARGIN + x * zoom - left) as i32);
-            }
-        });
-    }
-    use_wheel(&view);
+    let (zoomed, wheeled, frame) = (view.clone(), view.clone(), frame.clone());
+    use_effect_with(zoom, move |zoom| {
+        if let (Some((x, left)), Some(frame)) = (zoomed.fixed.take(), zoomed.element()) {
+            frame.set_scroll_left((MARGIN + x * zoom - left) as i32);
+        }
+    });
+    let wheel = use_stable(Callback::from(move |event| on_wheel(&wheeled, &event)));
+    use_listeners(Box::new(move || Vec::from_iter(frame.get().map(|frame| intercept_as(&frame, "wheel", wheel)))));
     view
 }
 
@@ -81,23 +78,6 @@ impl View {
 }
 
 /// Ctrl and the wheel zoom. A wheel that only turns up and down scrolls sideways, unless the page itself can scroll.
-#[hook]
-fn use_wheel(view: &View) {
-    let latest = use_mut_ref(|| view.clone());
-    latest.replace(view.clone());
-    let frame = view.frame.clone();
-    use_effect_with((), move |()| {
-        let listener = frame.cast::<Element>().map(|element| {
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&element, "wheel", options, move |event| {
-                let Some(event) = event.dyn_ref::<WheelEvent>() else { return };
-                on_wheel(&latest.borrow(), event);
-            })
-        });
-        move || drop(listener)
-    });
-}
-
 fn on_wheel(view: &View, event: &WheelEvent) {
     let Some(frame) = view.element() else { return };
     if event.ctrl_key() || event.meta_key() {

@@ -2,12 +2,12 @@
 
 use quorum_kernel::inspect::Look;
 use quorum_scene::{DiagramOptions, Scene, i18n::say};
-use web_sys::{Event, HtmlSelectElement, KeyboardEvent};
-use yew::{Callback, Html, Properties, TargetCast, component, html, use_node_ref, use_state_eq};
+use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
+    platform::chosen_index,
     t,
-    timed::widgets::focus_on,
+    timed::widgets::{Popover, use_popover},
     widgets::{draw_glyph, draw_icon},
 };
 
@@ -77,15 +77,12 @@ fn compare_menu(scene: &Scene, options: &DiagramOptions, on_options: &Callback<D
         return Html::default();
     }
     let ids: Vec<u32> = others.iter().map(|branch| branch.id).collect();
-    let onchange = {
-        let options = options.clone();
-        on_options.reform(move |event: Event| {
-            let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            // The first item is “no other branch”.
-            let branch = usize::try_from(chosen).ok().and_then(|place| ids.get(place.checked_sub(1)?)).copied();
-            DiagramOptions { compared: branch, around: None, ..options.clone() }
-        })
-    };
+    let before = options.clone();
+    let onchange = on_options.reform(move |event| {
+        // The first item is “no other branch”.
+        let compared = chosen_index(event).checked_sub(1).and_then(|place| ids.get(place)).copied();
+        DiagramOptions { compared, around: None, ..before.clone() }
+    });
     html! {
         <label class="diagram-compare">
             <span class="word">{ t!("diagram-compare") }</span>
@@ -116,36 +113,15 @@ struct PanelProps {
 #[component]
 fn Panel(props: &PanelProps) -> Html {
     crate::platform::use_translation();
-    let open = use_state_eq(|| false);
-    let button = use_node_ref();
-    let close = {
-        let (open, button) = (open.clone(), button.clone());
-        Callback::from(move |()| {
-            open.set(false);
-            focus_on(&button);
-        })
-    };
-    let on_escape = {
-        let (open, close) = (open.clone(), close.clone());
-        move |event: KeyboardEvent| {
-            if *open && event.key() == "Escape" {
-                event.prevent_default();
-                close.emit(());
-            }
-        }
-    };
-    let toggle = {
-        let open = open.clone();
-        move |_| open.set(!*open)
-    };
+    let Popover { is_open, button, toggle, close, on_escape } = use_popover();
     html! {
         <div class="diagram-panel" onkeydown={on_escape}>
             <button ref={button} class="btn small" data-action={format!("diagram-{}", props.name)} aria-haspopup="dialog"
-                aria-expanded={open.to_string()} onclick={toggle}>
+                aria-expanded={is_open.to_string()} onclick={toggle}>
                 { draw_icon(props.icon) }<span class="word">{ &props.words }</span>
                 if let Some(note) = &props.note { <small>{ note }</small> }
             </button>
-            if *open {
+            if is_open {
                 <div class="veil" onclick={close.reform(|_| ())} />
                 <div class="popover below" role="dialog" aria-label={props.words.clone()}>{ props.children.clone() }</div>
             }
