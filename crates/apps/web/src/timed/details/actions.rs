@@ -183,17 +183,12 @@ mod tests {
             action("cut n1|n2", None),
         ];
         let grouped = groups(&all.iter().collect::<Vec<_>>());
-        let labels: Vec<(String, Vec<&str>)> = grouped
-            .iter()
-            .map(|(group, members)| (group.key(), members.iter().map(|action| action.label.as_str()).collect()))
-            .collect();
-        let expected = [
-            ("due", vec!["deliver n2>n1 Vote#1", "fire n1 election"]),
-            ("n2", vec!["crash n2", "wipe n2"]),
-            ("n1", vec!["crash n1"]),
-            ("network", vec!["cut n1|n2"]),
-        ];
-        assert_eq!(labels, expected.map(|(key, labels)| (key.to_owned(), labels)));
+        let line = |(group, members): &(Group, Vec<&ActionView>)| {
+            format!("{}: {}", group.key(), Vec::from_iter(members.iter().map(|it| it.label.as_str())).join(", "))
+        };
+        let due = "due: deliver n2>n1 Vote#1, fire n1 election";
+        let expected = [due, "n2: crash n2, wipe n2", "n1: crash n1", "network: cut n1|n2"];
+        assert_eq!(Vec::from_iter(grouped.iter().map(line)), expected);
         assert!(groups(&[&all[0]]).iter().all(|(group, _)| *group != Group::Due));
     }
 }

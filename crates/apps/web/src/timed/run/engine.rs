@@ -110,8 +110,17 @@ impl EngineWorker {
 
 /// An engine without a worker, for tests.
 #[cfg(test)]
-pub fn raft_engine() -> quorum_scene_engine::Engine {
-    use quorum_kernel::Family;
-    quorum_scene::i18n::extend(&quorum_raft::Family::english().concat());
-    quorum_scene_engine::Engine::of::<quorum_raft::Family>()
+pub struct RaftEngine(quorum_scene_engine::Engine);
+
+#[cfg(test)]
+impl RaftEngine {
+    pub fn new() -> Self {
+        use quorum_kernel::Family;
+        quorum_scene::i18n::extend(&quorum_raft::Family::english().concat());
+        Self(quorum_scene_engine::Engine::of::<quorum_raft::Family>())
+    }
+
+    pub fn ask(&mut self, command: Command) -> Option<quorum_scene::Scene> {
+        self.0.handle(command).ok()?.into_scene()
+    }
 }

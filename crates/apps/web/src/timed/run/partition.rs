@@ -95,12 +95,11 @@ mod tests {
     fn cluster(cuts: &[&str]) -> (Partition, Vec<LinkView>) {
         let nodes: Vec<NodeId> = (1..=5).map(NodeId::server).chain([NodeId::client(1)]).collect();
         let pairs = nodes.iter().enumerate().flat_map(|(index, a)| nodes[index + 1..].iter().map(|b| (*a, *b)));
-        let links: Vec<LinkView> = pairs
-            .map(|(a, b)| {
-                let cut = cuts.contains(&format!("{a}|{b}").as_str());
-                LinkView { a, b, cut_ab: cut, cut_ba: cut }
-            })
-            .collect();
+        let link = |(a, b): (NodeId, NodeId)| {
+            let cut = cuts.contains(&format!("{a}|{b}").as_str());
+            LinkView { a, b, cut_ab: cut, cut_ba: cut }
+        };
+        let links: Vec<LinkView> = pairs.map(link).collect();
         (Partition::of(&nodes, &links), links)
     }
 

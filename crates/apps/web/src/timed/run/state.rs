@@ -249,19 +249,15 @@ mod tests {
     use quorum_protocol_list::protocols;
     use quorum_scene::{Command, LessonSource};
 
-    use super::*;
+    use super::{super::engine::RaftEngine, *};
 
     fn after(actions: impl IntoIterator<Item = AppAction>) -> Rc<AppState> {
         actions.into_iter().fold(Rc::new(AppState::default()), |state, action| state.reduce(action))
     }
 
     fn scene(servers: u8) -> Rc<Scene> {
-        let mut scenario = protocols().remove(0).scenario(1);
-        scenario.servers = servers;
-        let reply = crate::timed::run::engine::raft_engine()
-            .handle(Command::Open(Box::new(scenario)))
-            .expect("a plain cluster opens");
-        Rc::new(reply.into_scene().expect("a scene"))
+        let scenario = quorum_scene::Scenario { servers, ..protocols().remove(0).scenario(1) };
+        Rc::new(RaftEngine::new().ask(Command::Open(Box::new(scenario))).expect("a plain cluster opens"))
     }
 
     #[test]
@@ -303,12 +299,8 @@ mod tests {
     #[test]
     fn a_lesson_hides_details_until_they_are_opened() {
         let lesson = include_str!("../../../../../../lessons/editions/1/raft-replication.json");
-        let mut lab = crate::timed::run::engine::raft_engine();
-        let mut ask = |command| {
-            let scene = lab.handle(command).ok().and_then(quorum_scene::Reply::into_scene).expect("the lesson opens");
-            AppAction::Arrived(Rc::new(scene))
-        };
-        let watch = after([ask(Command::OpenLesson(LessonSource::new("raft-replication", lesson)))]);
+        let opened = RaftEngine::new().ask(Command::OpenLesson(LessonSource::new("raft-replication", lesson)));
+        let watch = after([AppAction::Arrived(Rc::new(opened.expect("the lesson opens")))]);
         assert!(!watch.shows_details());
         assert!(watch.clone().reduce(AppAction::Details(true)).shows_details());
         assert!(!after([AppAction::Arrived(scene(3))]).shows_details(), "so does the sandbox");

@@ -142,14 +142,14 @@ fn minority(members: &[NodeId], target: NodeId) -> &[NodeId] {
 
 #[cfg(test)]
 mod tests {
-    use quorum_scene::{Command, Reply};
+    use quorum_scene::Command;
 
     use super::*;
 
     /// Opens Raft with an elected leader, presses these buttons, and returns the words of those on n2 and below the board.
     fn after(presses: &[(&str, Place)]) -> Vec<String> {
-        let mut engine = crate::timed::run::engine::raft_engine();
-        let mut ask = |command| engine.handle(command).ok().and_then(Reply::into_scene).expect("it's possible");
+        let mut engine = crate::timed::run::engine::RaftEngine::new();
+        let mut ask = |command| engine.ask(command).expect("it's possible");
         ask(Command::Open(Box::new(crate::timed::setup::default_scenario(None))));
         let mut scene = ask(Command::Advance { to_us: 400_000 });
         for press in presses {

@@ -139,9 +139,7 @@ mod tests {
 
     #[test]
     fn steps_open_one_after_another() {
-        assert_eq!(
-            [0, 1, 2, 3].map(|index| is_reachable(&[true, false, false, true], index)),
-            [true, true, false, true]
-        );
+        let reachable = [0, 1, 2, 3].map(|index| is_reachable(&[true, false, false, true], index));
+        assert_eq!(reachable, [true, true, false, true]);
     }
 }

@@ -394,18 +394,15 @@ mod tests {
 
     #[test]
     fn a_search_is_proposed_for_the_variant_chosen_in_the_sandbox() {
-        let reply = crate::timed::run::engine::raft_engine()
-            .handle(Command::Open(Box::new(quorum_protocol_list::protocols().remove(0).scenario(1))));
-        let scene = reply.expect("a plain cluster opens").into_scene().expect("a scene");
+        let opening = Command::Open(Box::new(crate::timed::setup::default_scenario(None)));
+        let scene = crate::timed::run::engine::RaftEngine::new().ask(opening).expect("a plain cluster opens");
         let variant = |protocol: &str, mutant: Option<&str>| Variant {
             protocol: protocol.to_owned(),
             mutant: mutant.map(str::to_owned),
         };
         // The chosen variant isn't running yet: the open cluster is a correct one.
-        assert_eq!(
-            proposed_variant(&scene, Some(&variant("raft", Some("counts-half")))).as_deref(),
-            Some("counts-half")
-        );
+        let chosen = variant("raft", Some("counts-half"));
+        assert_eq!(proposed_variant(&scene, Some(&chosen)).as_deref(), Some("counts-half"));
         let scene = Scene { mutant: Some("forgets-vote".to_owned()), ..scene };
         assert_eq!(proposed_variant(&scene, Some(&variant("raft", None))), None);
         assert_eq!(proposed_variant(&scene, Some(&variant("paxos", None))).as_deref(), Some("forgets-vote"));

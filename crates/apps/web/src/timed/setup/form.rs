@@ -266,11 +266,8 @@ mod tests {
             let form = with(field, typed);
             assert_eq!(form.scenario(), Err(field), "{typed}");
             assert_eq!(form.error(field).expect("the field has an error").id, id, "{field:?} {typed}");
-            let others = Field::ALL.into_iter().filter(|other| *other != field);
-            assert!(
-                others.into_iter().all(|other| form.error(other).is_none()),
-                "{field:?} {typed}: only one field has an error"
-            );
+            let wrong = Vec::from_iter(Field::ALL.into_iter().filter(|other| form.error(*other).is_some()));
+            assert_eq!(wrong, [field], "{typed}");
         }
     }
 }

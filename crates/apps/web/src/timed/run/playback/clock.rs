@@ -233,6 +233,13 @@ impl ViewClock {
 mod tests {
     use super::*;
 
+    fn running(next_us: u64, speed: f64) -> ViewClock {
+        let mut clock = ViewClock::default();
+        clock.arrive(0, Some(next_us));
+        clock.run(speed);
+        clock
+    }
+
     #[test]
     fn time_runs_at_the_given_speed() {
         let mut clock = ViewClock::default();
@@ -244,9 +251,7 @@ mod tests {
 
     #[test]
     fn the_next_event_is_requested_once_and_view_time_waits_for_the_answer() {
-        let mut clock = ViewClock::default();
-        clock.arrive(0, Some(1_500));
-        clock.run(REAL_TIME);
+        let mut clock = running(1_500, REAL_TIME);
         assert_eq!(clock.tick(1.0), None);
         assert_eq!(clock.tick(1.0), Some(Due::Advance(2_000)));
         assert_eq!(clock.tick(10.0), None);
@@ -263,9 +268,7 @@ mod tests {
     #[test]
     fn a_frame_without_a_scene_loses_no_real_time_and_skips_nothing_in_a_story() {
         for (speed, now_us, due) in [(REAL_TIME, 16_000.0, Due::Advance(32_000)), (SPEED_START, 0.0, Due::Arrived)] {
-            let mut clock = ViewClock::default();
-            clock.arrive(0, Some(100));
-            clock.run(speed);
+            let mut clock = running(100, speed);
             clock.coast(16.0);
             assert_eq!((clock.now(), clock.tick(16.0)), (now_us, Some(due)));
         }
@@ -273,9 +276,7 @@ mod tests {
 
     #[test]
     fn coasting_never_takes_the_run_past_an_event() {
-        let mut clock = ViewClock::default();
-        clock.arrive(0, Some(100));
-        clock.run(REAL_TIME);
+        let mut clock = running(100, REAL_TIME);
         clock.coast(16.0);
         assert_eq!(clock.cursor_us(), 0);
         clock.stop();
@@ -311,10 +312,8 @@ mod tests {
 
     #[test]
     fn the_clock_waits_for_each_event_of_a_compared_run() {
-        let mut clock = ViewClock::default();
-        clock.arrive(0, Some(2_000));
+        let mut clock = running(2_000, SPEED_START);
         clock.expect_compared(1, Some(1_000));
-        clock.run(SPEED_START);
         assert_eq!(clock.tick(100.0), Some(Due::Advance(1_000)));
         clock.answered();
         clock.arrive(1_000, Some(2_000));
@@ -346,9 +345,7 @@ mod tests {
 
     #[test]
     fn time_does_not_jump_after_a_long_frame() {
-        let mut clock = ViewClock::default();
-        clock.arrive(0, Some(u64::from(u32::MAX)));
-        clock.run(1.0);
+        let mut clock = running(u64::from(u32::MAX), REAL_TIME);
         clock.tick(60_000.0);
         assert_eq!(clock.now(), 100_000.0);
     }

@@ -319,19 +319,25 @@ fn is_complete(task: &TaskView) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use quorum_scene::{ButtonView, LessonSource, Reply, ViolationView};
+    use quorum_scene::{ButtonView, LessonSource, ViolationView};
 
     use super::*;
+    use crate::timed::run::engine::RaftEngine;
 
     const ELECTION: &str = include_str!("../../../../../../../lessons/editions/3/raft-election.json");
+
+    fn open(json: &str) -> RaftEngine {
+        let mut lab = RaftEngine::new();
+        lab.ask(Command::OpenLesson(LessonSource::new("raft-election", json))).expect("it opens");
+        lab
+    }
 
     /// Plays the first election to its goal. Returns the scenes at which Play stopped, and those at which it rested.
     fn play(mut pacing: Pacing) -> (Vec<Scene>, Vec<(Scene, f64)>) {
         let json = include_str!("../../../../../../../lessons/editions/1/raft-election.json");
-        let (mut lab, mut stops, mut rests) = (crate::timed::run::engine::raft_engine(), Vec::new(), Vec::new());
-        lab.handle(Command::OpenLesson(LessonSource::new("raft-election", json))).expect("it opens");
+        let (mut lab, mut stops, mut rests) = (open(json), Vec::new(), Vec::new());
         for _ in 0..100 {
-            let scene = lab.handle(Command::Forward).ok().and_then(Reply::into_scene).expect("a scene");
+            let scene = lab.ask(Command::Forward).expect("a scene");
             let is_settled = scene.lesson.as_ref().is_some_and(|lesson| lesson.settled);
             match pacing.after(&scene, true) {
                 Pace::Stop(_) => stops.push(scene),
@@ -376,17 +382,16 @@ mod tests {
 
     #[test]
     fn a_puzzle_with_notes_does_not_stop_for_captions() {
-        let stops = |has_notes: bool| {
-            let (mut lab, mut pacing) =
-                (crate::timed::run::engine::raft_engine(), if has_notes { narrated() } else { Pacing::default() });
-            lab.handle(Command::OpenLesson(LessonSource::new("raft-election", ELECTION))).expect("it opens");
-            lab.handle(Command::StartAt { index: 3 }).expect("it's a puzzle");
-            lab.handle(Command::Act { label: "isolate n3".to_owned() }).expect("that's allowed");
-            let scenes = (0..100).map_while(|_| lab.handle(Command::Forward).ok()?.into_scene());
+        let stops = |mut pacing: Pacing| {
+            let mut lab = open(ELECTION);
+            lab.ask(Command::StartAt { index: 3 }).expect("it's a puzzle");
+            lab.ask(Command::Act { label: "isolate n3".to_owned() }).expect("that's allowed");
+            let scenes = (0..100).map_while(|_| lab.ask(Command::Forward));
             let open = scenes.take_while(|scene| scene.lesson.as_ref().is_some_and(|lesson| !lesson.settled));
             open.filter(|scene| matches!(pacing.after(scene, true), Pace::Stop(_))).count()
         };
-        assert!(stops(true) < stops(false), "{} and {}", stops(true), stops(false));
+        let (with_notes, without) = (stops(narrated()), stops(Pacing::default()));
+        assert!(with_notes < without, "{with_notes} and {without}");
     }
 
     #[test]
@@ -397,13 +402,12 @@ mod tests {
         step["controls"] = serde_json::json!(["crash", "drop"]);
         step["budget"] = serde_json::json!({ "crashes": 1, "drops": 1 });
         step["notes"] = serde_json::json!([{ "id": "asks", "on": "fire * election" }]);
-        let (mut lab, mut pacing) = (crate::timed::run::engine::raft_engine(), narrated());
-        lab.handle(Command::OpenLesson(LessonSource::new("raft-election", lesson.to_string()))).expect("it opens");
-        lab.handle(Command::StartAt { index: 3 }).expect("it's a puzzle");
-        let mut scene = lab.handle(Command::Act { label: "crash n3".to_owned() }).ok().and_then(Reply::into_scene);
+        let (mut lab, mut pacing) = (open(&lesson.to_string()), narrated());
+        lab.ask(Command::StartAt { index: 3 }).expect("it's a puzzle");
+        let mut scene = lab.ask(Command::Act { label: "crash n3".to_owned() });
         pacing.after(scene.as_ref().expect("that's allowed"), true);
         while let Some(to_us) = scene.and_then(|scene| scene.clock.next_us) {
-            scene = lab.handle(Command::Advance { to_us }).ok().and_then(Reply::into_scene);
+            scene = lab.ask(Command::Advance { to_us });
             if let Some(stop) = scene.as_ref().filter(|scene| matches!(pacing.after(scene, true), Pace::Stop(_))) {
                 assert_eq!(stop.lesson.as_ref().expect("a lesson").notes[0].id, "asks");
                 return assert!(puzzle_of(stop).is_some_and(|puzzle| puzzle.held.is_some()));
@@ -423,10 +427,7 @@ mod tests {
 
     /// An open puzzle in which the learner has moves left, at an event with a caption. It has no notes, and doesn't wait.
     fn puzzle() -> Scene {
-        let mut lab = crate::timed::run::engine::raft_engine();
-        lab.handle(Command::OpenLesson(LessonSource::new("raft-election", ELECTION))).expect("it opens");
-        let mut scene =
-            lab.handle(Command::StartAt { index: 3 }).ok().and_then(Reply::into_scene).expect("it's a puzzle");
+        let mut scene = open(ELECTION).ask(Command::StartAt { index: 3 }).expect("it's a puzzle");
         scene.caption = play(Pacing::default()).1.remove(0).0.caption;
         (scene.clock.event, scene.next) = (1, Vec::new());
         scene.lesson.as_mut().expect("a lesson").notes.clear();
@@ -478,9 +479,8 @@ mod tests {
         puzzle_in(&mut scene).buttons.clear();
         assert_eq!(pacing.reason_to_wait(&scene, false), None);
         assert_eq!(pacing.reason_to_wait(&scene, true), Some(Wait::NoteToRead));
-        puzzle_in(&mut scene)
-            .buttons
-            .push(ButtonView { id: "put".to_owned(), actions: vec!["invoke c1 put".to_owned()] });
+        let button = ButtonView { id: "put".to_owned(), actions: vec!["invoke c1 put".to_owned()] };
+        puzzle_in(&mut scene).buttons.push(button);
         assert_eq!(pacing.reason_to_wait(&scene, false), Some(Wait::ButtonLeft));
         assert_eq!(Pacing::default().reason_to_wait(&scene, false), None);
         puzzle_in(&mut scene).outcome = PuzzleOutcome::Won;

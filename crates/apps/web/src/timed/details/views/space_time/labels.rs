@@ -148,13 +148,11 @@ mod tests {
         let requests: Vec<_> = (0..30).map(|n| way(&format!("Message{n}"), f64::from(n) * 9.0)).collect();
         let labels = place(requests, vec![lane], &BOUNDS, &[]);
         assert!(labels.len() > 10);
-        let boxes: Vec<Rect> = labels
-            .iter()
-            .map(|label| {
-                let width = label.request.words.len() as f64 * CHAR + GAP;
-                Rect { left: label.at.x, top: label.at.y - HEIGHT + 3.5, width, height: HEIGHT }
-            })
-            .collect();
+        let box_of = |Label { request, at }: &Label| {
+            let width = request.words.len() as f64 * CHAR + GAP;
+            Rect { left: at.x, top: at.y - HEIGHT + 3.5, width, height: HEIGHT }
+        };
+        let boxes: Vec<Rect> = labels.iter().map(box_of).collect();
         for (index, one) in boxes.iter().enumerate() {
             assert!(boxes[index + 1..].iter().chain([&lane]).all(|other| one.overlap(other) < 0.01));
         }
