@@ -63,13 +63,11 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
         }
     });
 
-    let open = {
-        let (press, set_ended) = (session.press.clone(), set_ended.clone());
-        Callback::from(move |index| {
-            set_ended.emit(false);
-            press.emit(Press::Open(index));
-        })
-    };
+    let (press, leave_end) = (session.press.clone(), set_ended.clone());
+    let open = Callback::from(move |index| {
+        leave_end.emit(false);
+        press.emit(Press::Open(index));
+    });
     let show = set_state(&overlay);
     let remote =
         Remote { steps: files.lesson.steps.len(), has_ended, open: open.clone(), set_ended: set_ended.clone() };

@@ -1,6 +1,6 @@
 //! The ends of the bar above a lesson or a sandbox: the way home, and the menu.
 
-use yew::{Callback, Html, Properties, component, html};
+use yew::{Callback, Html, component, html, html::ChildrenProps};
 
 use crate::{
     platform::{focus, query::use_query, route::Route, use_theme, use_translation},
@@ -12,14 +12,9 @@ pub fn home_link() -> Html {
     html! { <a href={Route::Home.href()} class="brand" aria-label={t!("back-home")}><svg class="logo" viewBox="0 0 22 22" aria-hidden="true"><use href="#logo" /></svg></a> }
 }
 
-#[derive(Properties, PartialEq)]
-pub struct ScreenMenuProps {
-    pub children: Html,
-}
-
 /// The menu's button, and the menu with the search, these items, the language and the theme.
 #[component]
-pub fn ScreenMenu(ScreenMenuProps { children }: &ScreenMenuProps) -> Html {
+pub fn ScreenMenu(ChildrenProps { children }: &ChildrenProps) -> Html {
     let (language, (is_dark, flip_theme), layout) = (use_translation(), use_theme(), use_query().layout);
     html! {
         <>

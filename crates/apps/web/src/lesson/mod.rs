@@ -2,6 +2,7 @@
 
 mod banners;
 mod bar;
+mod cast;
 mod hand_in;
 mod incident;
 mod menu;
@@ -21,6 +22,7 @@ use self::hand_in::HandInDialog;
 pub use self::{
     banners::{draft_banner, edition_banner},
     bar::{LessonBar, menu_step},
+    cast::WithCast,
     incident::draw_incident,
     menu::{ScreenMenu, home_link, menu_item},
     name_form::NameForm,

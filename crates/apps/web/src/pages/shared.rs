@@ -4,17 +4,13 @@ use std::rc::Rc;
 
 use yew::{Html, Properties, component, html};
 
-use super::{
-    embedded_run::{HostedRun, NamedRun},
-    lesson::LessonPage,
-    sandboxes::sandbox_page,
-};
+use super::{embedded_run::NamedRun, lesson::LessonPage, sandboxes::sandbox_page};
 use crate::{
     files::LessonFiles,
-    lesson::run_failed,
+    lesson::{WithCast, run_failed},
     platform::{
         Loaded,
-        query::{Layout, use_query},
+        query::{Layout, Query, use_query},
         route::Route,
         unpack, use_task, use_title,
     },
@@ -53,7 +49,9 @@ pub fn SharedPage(props: &SharedPageProps) -> Html {
         (None, _, Layout::Figure) => html! { <FigurePage {run} /> },
         (None, _, _) => sandbox_page("shared", None, Some(run)),
         (Some(_), Some(files), Layout::EmbedRun) => html! { <NamedRun {files} {run} {step} /> },
-        (Some(id), None, Layout::EmbedRun) => html! { <HostedRun {id} {run} {step} /> },
+        (Some(lesson), None, Layout::EmbedRun) => html! {
+            <WithCast {lesson} wanted={Query { step, ..Query::default() }}>{ sandbox_page("embed", None, Some(run)) }</WithCast>
+        },
         (Some(id), files, _) => html! { <LessonPage {id} {files} run={Some(run)} recorded_step={step} /> },
     }
 }

@@ -25,8 +25,6 @@ pub fn grades_page(opened: OpenedFiles, on_clear: Callback<()>) -> Html {
 }
 
 pub fn history_page(key: &str, file: Option<GivenFile>) -> Html {
-    page(
-        key,
-        on_demand!(tools, file: Option<GivenFile> => html! { <Styled file="tools.css"><HistoryPage {file} /></Styled> }),
-    )
+    let code = on_demand!(tools, file: Option<GivenFile> => html! { <Styled file="tools.css"><HistoryPage {file} /></Styled> });
+    page(key, code)
 }

@@ -102,9 +102,7 @@ pub fn choose(code: &str, all: &[Language], dispatch: &UseReducerDispatcher<Lang
     let Some(wanted) = all.iter().find(|language| language.code == code).cloned() else { return };
     store(LANGUAGE, code);
     let dispatch = dispatch.clone();
-    spawn_local(async move {
-        load_language(wanted, &dispatch).await;
-    });
+    spawn_local(async move { _ = load_language(wanted, &dispatch).await });
 }
 
 thread_local! {

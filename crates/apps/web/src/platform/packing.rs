@@ -16,9 +16,8 @@ use super::browser::{can_pack, deflate, inflate};
 pub async fn pack(json: &str) -> Result<String, Text> {
     let packed = if can_pack() { JsFuture::from(deflate(json.as_bytes())).await.ok() } else { None };
     let packed: Uint8Array = packed.and_then(|it| it.dyn_into().ok()).ok_or_else(|| Text::new("link-old-browser"))?;
-    Some(link::frame(&packed.to_vec()))
-        .filter(|payload| payload.len() <= link::PAYLOAD_MAX)
-        .ok_or_else(|| Text::new("link-none"))
+    let payload = link::frame(&packed.to_vec());
+    if payload.len() <= link::PAYLOAD_MAX { Ok(payload) } else { Err(Text::new("link-none")) }
 }
 
 /// Returns the recording in a payload, as JSON.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use quorum_scene::{Scenario, ViolationView};
+use quorum_scene::Scenario;
 use yew::{Callback, Html, html};
 
 use super::details::Detail;
@@ -42,7 +42,10 @@ pub fn dialog(
         }
         Dialog::Check => check_dialog(lesson?.bundle, on_close),
         Dialog::Capture => capture_dialog(session.scene()?.scenario.clone(), session.clone(), on_close),
-        Dialog::Runs => runs_dialog(on_close),
+        Dialog::Runs => {
+            let code = on_demand!(sandbox, on_close: Callback<()> => html! { <RunsDialog {on_close} /> });
+            part("runs", code, Some(session.dispatching(AppAction::Open(None))))
+        }
         // The lesson's page draws these.
         Dialog::HandIn | Dialog::Challenge => return None,
     })
@@ -58,15 +61,6 @@ fn capture_dialog(scenario: Arc<Scenario>, session: Session, on_close: Callback<
         html! { <CaptureDialog {scenario} {save} {on_close} /> }
     });
     part("capture", code, Some(close))
-}
-
-fn runs_dialog(on_close: Callback<()>) -> Html {
-    let close = on_close.clone();
-    part("runs", on_demand!(sandbox, on_close: Callback<()> => html! { <RunsDialog {on_close} /> }), Some(close))
-}
-
-pub fn violation_text(broke: &ViolationView) -> String {
-    t!("broke-here", property = broke.property.clone(), detail = broke.detail.clone())
 }
 
 /// The bar at the bottom of a narrow screen, which switches between a lab's panes.

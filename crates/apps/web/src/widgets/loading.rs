@@ -8,7 +8,7 @@ use crate::platform::Loaded;
 /// Draws the result, or says why there's none. Until then, it shows the text `waiting`.
 pub fn when_loaded<T>(loaded: &Loaded<T>, waiting: String, draw: impl FnOnce(&T) -> Html) -> Html {
     match loaded {
-        Loaded::Loading => message("status", None, waiting),
+        Loaded::Loading => html! { <p role="status">{ waiting }</p> },
         Loaded::Failed(why) => alert(why),
         Loaded::Ready(result) => draw(result),
     }
@@ -16,9 +16,5 @@ pub fn when_loaded<T>(loaded: &Loaded<T>, waiting: String, draw: impl FnOnce(&T)
 
 /// Says why something has failed.
 pub fn alert(why: &Text) -> Html {
-    message("alert", Some("lost-ink"), say(why))
-}
-
-fn message(role: &'static str, class: Option<&'static str>, text: String) -> Html {
-    html! { <p {role} {class}>{ text }</p> }
+    html! { <p role="alert" class="lost-ink">{ say(why) }</p> }
 }

@@ -2,7 +2,7 @@
 
 use quorum_board::{
     frame::{Frame, Place},
-    table::{Cell, CellState, Column, Person, Remark, Row},
+    table::{Cell, CellState, Column, Person, Remark, Row, Token},
 };
 use quorum_kernel::NodeId;
 use quorum_scene::i18n::{name, say};
@@ -173,14 +173,12 @@ fn cell(Cell { state, token, was, is_final }: &Cell, row: &Row) -> Html {
     let class =
         classes!("cell", is_final.then_some("final"), art::era_class(token.as_ref().and_then(|token| token.era)));
     // With a new key, new content pops up.
-    let content = token.as_ref().map(
-        |it| html! { <span key={format!("{:?} {:?}", it.thing, it.era)} class="content">{ art::token(it) }</span> },
-    );
+    let content = |it: &Token| html! { <span key={format!("{:?} {:?}", it.thing, it.era)} class="content">{ art::token(it) }</span> };
     html! {
         <div {class} data-state={format!("{state:?}")}>
             <span class="sr">{ spoken.join(" ") }</span>
             <>{ for was.iter().map(|old| html! { <span class="was"><span class="sr">{ t!("board-was") }</span>{ art::token(old) }</span> }) }</>
-            <>{ for content }</>
+            <>{ for token.iter().map(content) }</>
             <>if *state == CellState::Faded { <small>{ t!("board-cell-faded") }</small> }</>
             <>if *state == CellState::Unsaved { <small>{ t!("board-cell-unsaved") }</small> }</>
             <>if *state == CellState::Shut { <span class="content">{ draw_picture("lock") }</span><small>{ t!("board-shut") }</small> }</>

@@ -105,10 +105,9 @@ fn goal_list(open: &OpenRun, nth: usize, suggested: &Rc<RefCell<Verbs>>) -> Html
         new.into_iter().for_each(|level| run.allow_moves_for(level, &game));
         suggested.replace(run.question.verbs.clone());
     });
-    let (name, label, nothing) = if nth == 0 {
-        ("goal", t!("level-goal"), t!("level-choose-goal"))
-    } else {
-        ("later-goal", t!("level-goal-later"), t!("level-nothing-later"))
+    let (name, label, nothing) = match nth {
+        0 => ("goal", t!("level-goal"), t!("level-choose-goal")),
+        _ => ("later-goal", t!("level-goal-later"), t!("level-nothing-later")),
     };
     html! {
         <>{ for [html! {
@@ -134,10 +133,8 @@ fn result(open: &OpenRun, level: &Level, Appraisal { start, solution, random_win
                 showing.change(|run| run.at = at);
             };
             let show = html! { <button class="btn" data-action="add-solution" {onclick}>{ t!("level-add-solution") }</button> };
-            (
-                html! { <>{ verdict("winnable", words) }if !open.run.moves[open.run.at..].starts_with(way) { { show } }</> },
-                Some(way.len() as u32),
-            )
+            let is_new = !open.run.moves[open.run.at..].starts_with(way);
+            (html! { <>{ verdict("winnable", words) }if is_new { { show } }</> }, Some(way.len() as u32))
         }
     };
     let new = NewLevel::new(&open.files.bundle, &open.run, Level { start: start.clone(), par, ..level.clone() });

@@ -106,9 +106,8 @@ pub fn Desk(props: &DeskProps) -> Html {
 
 fn assign_dialog(editor: &Editor, files: Option<&LessonFiles>, passes: bool, on_close: Callback<()>) -> Html {
     let (draft, Bundle { json, texts }) = (editor.draft(), editor.draft().bundle());
-    let folder = [("lesson.json".to_owned(), json)]
-        .into_iter()
-        .chain(texts.into_iter().map(|(code, text)| (format!("{code}.md"), text)));
+    let texts = texts.into_iter().map(|(code, text)| (format!("{code}.md"), text));
+    let folder = [("lesson.json".to_owned(), json)].into_iter().chain(texts);
     html! {
         <Modal title={t!("teach-assign")} {on_close}>
             <div class="share">

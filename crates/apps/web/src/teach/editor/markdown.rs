@@ -50,9 +50,8 @@ impl Chunk {
 fn level(line: &str) -> usize {
     let line = line.trim_start_matches('\u{feff}');
     let text = line.trim_start_matches('#');
-    Some(line.len() - text.len())
-        .filter(|n| *n <= 4 && text.chars().next().is_none_or(char::is_whitespace))
-        .unwrap_or(0)
+    let marks = line.len() - text.len();
+    if marks <= 4 && text.chars().next().is_none_or(char::is_whitespace) { marks } else { 0 }
 }
 
 fn is_fence(line: &str) -> bool {

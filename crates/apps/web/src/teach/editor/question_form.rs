@@ -84,9 +84,8 @@ fn fix_list(editor: &Editor, step: usize, path: String) -> Html {
         let mut values =
             if setting.max - setting.min < 6 { (setting.min..=setting.max).collect() } else { scaled.to_vec() };
         values.dedup();
-        clusters.extend(
-            values.into_iter().filter(|value| *value != now).map(|value| json!({ "options": { setting.id: value } })),
-        );
+        values.retain(|value| *value != now);
+        clusters.extend(values.into_iter().map(|value| json!({ "options": { setting.id: value } })));
     }
     let words = |cluster: Value| {
         let words = fix_words(&cluster, draft.protocol()).unwrap_or_else(|| t!("editor-as-written"));

@@ -51,10 +51,8 @@ fn button_words(label: &str) -> String {
 pub fn goal_words(goal: &Goal, protocol: &str, predicates: &[Predicate]) -> String {
     match goal {
         Goal::Break(id) => {
-            t!(
-                "editor-goal-break",
-                property = known(&Text::new(format!("{protocol}-{id}"))).unwrap_or_else(|| id.clone())
-            )
+            let property = known(&Text::new(format!("{protocol}-{id}"))).unwrap_or_else(|| id.clone());
+            t!("editor-goal-break", property = property)
         }
         Goal::Turn(label) => action_words(label),
         Goal::Reach(condition) => condition_words(condition, predicates).unwrap_or_else(|| t!("editor-as-written")),
@@ -146,13 +144,8 @@ fn suggest(draft: &Draft, predicates: &[Predicate]) -> Vec<(Spot, String)> {
     for stake in &lesson.stakes {
         let named = |id: &str, words| (Spot::Name(String::new(), id.to_owned()), words);
         all.push(named(&stake.id, stake.shows.as_deref().map_or_else(|| t!("editor-stake"), with_node_names)));
-        all.extend(
-            stake
-                .cases
-                .iter()
-                .zip([t!("editor-stake-lost"), t!("editor-stake-safe")])
-                .map(|(it, words)| named(&it.id, words)),
-        );
+        let cases = stake.cases.iter().zip([t!("editor-stake-lost"), t!("editor-stake-safe")]);
+        all.extend(cases.map(|(it, words)| named(&it.id, words)));
     }
     all
 }

@@ -17,7 +17,7 @@ use yew::{Callback, Html, Properties, component, html, use_state};
 
 use crate::{
     files::{LessonFiles, LessonOrigin, OpenedFiles},
-    platform::{Loaded, use_task, use_title, use_translation},
+    platform::{Loaded, set_state, use_task, use_title, use_translation},
     t,
     teach::{Tools, download_button, with_code},
     widgets::{FilePicker, Header, when_loaded},
@@ -60,11 +60,9 @@ pub fn GradesPage(props: &GradesPageProps) -> Html {
     let grades = use_task((props.opened.count, count, *links), all);
     let needs_lesson = matches!(&grades, Loaded::Failed(why) if why.id == "grades-no-lesson");
     let running = if *done == 0 { t!("grades-running") } else { t!("grades-progress", n = *done, of = count) };
-    let setter = shown.setter();
-    let show = Callback::from(move |work| setter.set(work));
+    let show = set_state(&shown);
     let assignment = use_state(|| None::<String>);
-    let setter = assignment.setter();
-    let on_choose = Callback::from(move |title| setter.set(Some(title)));
+    let on_choose = set_state(&assignment).reform(Some);
     let setter = assignment.setter();
     let on_clear = props.on_clear.reform(move |_| setter.set(None));
     let roster = match &props.opened.roster {
@@ -225,10 +223,8 @@ fn results(
             let title = format!("{} · {}", hand_in.name, step_title(step, own, &lesson.prose));
             let work = hand_in.steps.remove(own.id())?;
             let seeded = Rc::new((*lesson.lesson).clone().with_seed(hand_in.seed_in(&lesson.lesson)));
-            Some(ShownWork {
-                title,
-                level: LevelWork { files: LessonFiles { lesson: seeded, ..lesson.clone() }, step, work },
-            })
+            let files = LessonFiles { lesson: seeded, ..lesson.clone() };
+            Some(ShownWork { title, level: LevelWork { files, step, work } })
         });
         row(graded, cells, &open)
     };
@@ -274,10 +270,8 @@ fn row(graded: &GradedFile, cells: &[String], open: &Callback<usize>) -> Html {
         StepGrade::NoReplay(_) => Some("no-replay"),
         _ => None,
     };
-    let cell = |(column, cell): (usize, &String)| match column
-        .checked_sub(Gradebook::FIRST_STEP)
-        .and_then(|step| Some((step, class(step)?)))
-    {
+    let work_in = |column: usize| column.checked_sub(Gradebook::FIRST_STEP).and_then(|step| Some((step, class(step)?)));
+    let cell = |(column, cell): (usize, &String)| match work_in(column) {
         Some((step, class)) => {
             html! { <td {class}><button data-action="open-work" onclick={open.reform(move |_| step)}>{ cell }</button></td> }
         }

@@ -136,11 +136,7 @@ fn without_panel(without: &CounterfactualView, branch: u32, heading: Html, on_ju
             { comparison(without) }
             if !nodes.is_empty() { <p class="cap">{ t!("without-nodes", nodes = nodes.join(&t!("list-between"))) }</p> }
             if !without.passed_over.is_empty() { <p class="cap" data-passed-over="">{ t!("without-passed", acts = passed_over) }</p> }
-            <p class="cap">{ if without.cut_short {
-                t!("without-until-short", us = without.until_us)
-            } else {
-                t!("without-until", us = without.until_us)
-            } }</p>
+            <p class="cap">{ if without.cut_short { t!("without-until-short", us = without.until_us) } else { t!("without-until", us = without.until_us) } }</p>
             <button class="btn small" data-visit="" disabled={is_current} onclick={visit}>
                 { if is_current { t!("without-here", letter = without.letter.as_str()) } else { t!("without-visit", letter = without.letter.as_str()) } }
             </button>

@@ -13,11 +13,8 @@ pub fn meter_row(meters: &Meters) -> Html {
     let figure = |value: u32, words: String, title: String| {
         html! { <div {title}><b>{ t!("plain-number", n = value) }</b><span>{ words }</span></div> }
     };
-    let elapsed = if meters.elapsed_us < LONG_US {
-        t!("elapsed-ms", us = meters.elapsed_us)
-    } else {
-        t!("elapsed-s", us = meters.elapsed_us)
-    };
+    let us = meters.elapsed_us;
+    let elapsed = if us < LONG_US { t!("elapsed-ms", us = us) } else { t!("elapsed-s", us = us) };
     let (number, unit) = elapsed.split_once(' ').unwrap_or((&elapsed, ""));
     html! {
         <section aria-labelledby="meters-title">

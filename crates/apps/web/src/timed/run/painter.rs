@@ -30,6 +30,14 @@ impl Painters {
     pub fn add(&mut self, paint: impl Fn(f64) + 'static) {
         self.all.push(Box::new(paint));
     }
+
+    /// Adds a painter that keeps an attribute up to date. Returns the ref for its element.
+    pub fn attribute(&mut self, name: &'static str, value: impl Fn(f64) -> String + 'static) -> NodeRef {
+        let target = NodeRef::default();
+        let painted = target.clone();
+        self.add(move |now| set(&painted, name, &value(now)));
+        target
+    }
 }
 
 /// Calls `painters` now and in every frame in which view time moves, until the next render replaces them.

@@ -12,7 +12,6 @@ mod warm_up;
 
 use std::rc::Rc;
 
-use quorum_lesson::BoardRun;
 use quorum_scene::{Command, Recording};
 use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
 
@@ -24,10 +23,9 @@ use super::{
     screen::{Drawer, bar_between_scenes, open_tab, screen_root, use_cards, waiting_stage},
 };
 use crate::{
-    files::{Captions, use_lesson_files, use_names_of},
-    lesson::lesson_loading,
+    files::Captions,
+    lesson::WithCast,
     platform::{
-        Loaded,
         query::{Layout, Query, use_query},
         set_state, use_stable, use_title,
     },
@@ -69,25 +67,9 @@ pub fn TimedPage(props: &TimedPageProps) -> Html {
             <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} kept={props.kept.clone()} {code} on_layout={set_state(&layout)} />
         </ContextProvider<Query>>
     });
-    match &*board {
-        Some(run) => html! { <WithCast run={run.clone()} {page} /> },
-        None => page,
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct WithCastProps {
-    run: BoardRun,
-    page: Html,
-}
-
-/// Shows a page with the names and pictures of a run's game. If that can't be loaded, the nodes have their IDs.
-#[component]
-fn WithCast(WithCastProps { run, page }: &WithCastProps) -> Html {
-    crate::platform::use_translation();
-    let files = use_lesson_files(&run.lesson, Query { edition: Some(run.edition), ..Query::default() });
-    use_names_of(if let Loaded::Ready(files) = &files { Some(files) } else { None }, Some(run.step.clone()));
-    if matches!(files, Loaded::Loading) { lesson_loading() } else { page.clone() }
+    let Some(run) = &*board else { return page };
+    let wanted = Query { edition: Some(run.edition), step: Some(run.step.clone()), ..Query::default() };
+    html! { <WithCast lesson={run.lesson.clone()} {wanted}>{ page }</WithCast> }
 }
 
 #[derive(Properties, PartialEq)]

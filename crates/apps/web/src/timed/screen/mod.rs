@@ -46,7 +46,7 @@ use crate::{
     platform::{
         focus_on,
         query::{Layout, use_query},
-        use_translation,
+        set_state, use_translation,
     },
     timed::{
         lesson::{Ending, ProtocolCard, has_card},
@@ -105,13 +105,11 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
     let setter = ended.setter();
     use_effect_with((*turn, session.step_id()), move |_| setter.set(false));
     use_effect_with((*ended, title.clone()), |(_, title)| focus_on(title));
-    let go_to = {
-        let (session, ended) = (session.clone(), ended.clone());
-        Callback::from(move |index| {
-            ended.set(false);
-            session.lesson_command(Command::Step { index });
-        })
-    };
+    let (stepping, setter) = (session.clone(), ended.setter());
+    let go_to = Callback::from(move |index| {
+        setter.set(false);
+        stepping.lesson_command(Command::Step { index });
+    });
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
     let tab =
         scene.as_ref().filter(|_| is_drawer_open).map(|scene| open_tab(scene, has_card(prose), session.state.tab));
@@ -142,12 +140,9 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
             html! { <div class="lesson" lang={*lang}>{ ending.draw(&ProseRenderer { legend: scene.legend.clone() }) }</div> }
         }
         Some((scene, lesson)) => {
-            let (next, ended) = (lesson.step + 1, ended.setter());
-            let on_leave = if (next as usize) < lesson.steps.len() {
-                go_to.reform(move |()| next)
-            } else {
-                Callback::from(move |()| ended.set(true))
-            };
+            let next = lesson.step + 1;
+            let is_last = next as usize >= lesson.steps.len();
+            let on_leave = if is_last { set_state(&ended).reform(|()| true) } else { go_to.reform(move |()| next) };
             html! {
                 <StepView session={session.clone()} scene={scene.clone()} source={files.lesson.clone()} prose={prose.clone()} lang={*lang} {on_said}
                     on_hint={props.on_hint.clone()} {on_leave} workshop={props.workshop.clone()} lends_view={tab == Some(Tab::Timeline)} />

@@ -145,12 +145,9 @@ fn use_nodes_with_moves(floor: &FloorProps) -> Vec<NodeId> {
 pub fn still(floor: FloorProps) -> Html {
     let scene = &floor.scene;
     let is_picture = first_subject(scene, &subjects(scene)) == PICTURE && picture_of(scene).is_some();
-    let content = if is_picture {
-        picture_stage(floor)
-    } else {
-        html! { <Floor ..floor /> }
-    };
-    html! { <Styled file="timed.css"><div class="scene playfield">{ content }</div></Styled> }
+    html! {
+        <Styled file="timed.css"><div class="scene playfield">if is_picture { { picture_stage(floor) } } else { <Floor ..floor /> }</div></Styled>
+    }
 }
 
 fn is_compared(scene: &Scene) -> bool {

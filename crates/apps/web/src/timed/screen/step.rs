@@ -12,7 +12,7 @@ use yew::{
 };
 
 use super::{
-    super::panels::{tab_bar, violation_text},
+    super::panels::tab_bar,
     lecture::Stop,
     moves::Place,
     player::{Player, StepProps, Surroundings},
@@ -206,7 +206,7 @@ impl Player<'_> {
                 <>{ for self.props.workshop.clone() }</>
                 if self.props.workshop.is_some() {
                     if let Some(broke) = scene.broke.as_ref().filter(|_| !is_playing) {
-                        <div class="story" role="status"><p class="lost-ink">{ violation_text(broke) }</p></div>
+                        <div class="story" role="status"><p class="lost-ink">{ t!("broke-here", property = broke.property.clone(), detail = broke.detail.clone()) }</p></div>
                     } else {
                         <StoryCaption scene={self.props.scene.clone()} playing={is_playing} />
                     }

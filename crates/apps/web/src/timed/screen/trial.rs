@@ -47,10 +47,8 @@ impl Situation<'_> {
                 // In a lesson that invents a protocol, the next puzzle breaks every rule but the last.
                 let last_rule = self.prose.sections.iter().rfind(|section| !section.rule.is_empty());
                 let is_draft = !self.section.rule.is_empty() && last_rule != Some(self.section);
-                self.success(
-                    if is_draft { t!("fix-holds-so-far") } else { t!("fix-holds") },
-                    [self.why(chosen), vec![paragraph(searched)]].concat(),
-                )
+                let heading = if is_draft { t!("fix-holds-so-far") } else { t!("fix-holds") };
+                self.success(heading, [self.why(chosen), vec![paragraph(searched)]].concat())
             }
         }
     }

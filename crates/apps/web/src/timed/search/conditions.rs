@@ -48,12 +48,9 @@ impl Vocabulary {
         let mut predicates = fetch_predicates(protocol).await?;
         predicates.retain(|it| fields(it).all(|(_, argument, is_required)| has_field(argument) || !is_required));
         // Without a translation, the conditions are in English.
-        let file = if language == ENGLISH {
-            None
-        } else {
-            fetch_text(&format!("locales/conditions/{language}.json")).await.ok()
-        };
-        let translations = file.and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default();
+        let file = format!("locales/conditions/{language}.json");
+        let json = if language == ENGLISH { None } else { fetch_text(&file).await.ok() };
+        let translations = json.and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default();
         Ok(Self { predicates: predicates.into(), translations: Rc::new(translations) })
     }
 

@@ -252,12 +252,8 @@ fn SearchForm(props: &SearchFormProps) -> Html {
         </>
     };
     let job = form.job(&props.declared, None);
-    let summary = t!(
-        "ask-limits",
-        servers = nodes.iter().filter(|node| !node.is_client()).count(),
-        requests = job.requests.len(),
-        faults = allowed(job.budget)
-    );
+    let servers = nodes.iter().filter(|node| !node.is_client()).count();
+    let summary = t!("ask-limits", servers = servers, requests = job.requests.len(), faults = allowed(job.budget));
     html! {
         <form class="search-form" onsubmit={submit} novalidate=true>
             if let Some(vocabulary) = &props.vocabulary {

@@ -1,6 +1,6 @@
 //! Shows the function around a line of a handler. Each family's sources are one file, which only loads for this.
 
-use std::{collections::BTreeMap, ops::Range};
+use std::{collections::BTreeMap, ops::Range, rc::Rc};
 
 use quorum_kernel::Text;
 use quorum_protocol_list::family_of;
@@ -11,10 +11,10 @@ use quorum_scene::{
     source::{function_around, indent},
 };
 use web_sys::Element;
-use yew::{Html, Properties, component, html, platform::spawn_local, use_effect_with, use_node_ref, use_state_eq};
+use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
 use crate::{
-    platform::{fetch_text, site},
+    platform::{Loaded, fetch_text, site, use_task},
     t,
 };
 
@@ -37,23 +37,16 @@ type Sources = BTreeMap<String, String>;
 #[component]
 pub fn Source(SourceProps { protocol, line: SourceLine { file, line }, function, variants }: &SourceProps) -> Html {
     crate::platform::use_translation();
-    let (sources, marked) = (use_state_eq(|| None::<Result<Sources, Text>>), use_node_ref());
-    let setter = sources.setter();
-    use_effect_with(protocol.clone(), move |protocol| {
-        let protocol = protocol.clone();
-        spawn_local(async move { setter.set(Some(fetch_sources(&protocol).await)) });
-    });
-    let source = sources.as_ref().map(|sources| {
-        let found = sources.as_ref().map_err(Text::clone)?.iter().find(|(path, _)| path.ends_with(file));
-        found.map(|(_, source)| source).ok_or_else(|| Text::new("fetch-failed").with("file", file.as_str()))
-    });
+    let (sources, marked) = (use_task(protocol.clone(), fetch_sources(protocol.clone())), use_node_ref());
+    let found = sources.ready().map(|all| all.iter().find(|(path, _)| path.ends_with(file)));
+    let source = found.flatten().map(|(_, source)| source);
     let shown = marked.clone();
     use_effect_with(source.is_some(), move |_| {
         shown.cast::<Element>().iter().for_each(|line| line.scroll_into_view_with_bool(false))
     });
     let named = function.as_ref().and_then(|name| {
         let heads = [format!("fn {name}("), format!("fn {name}<")];
-        source.as_ref()?.as_ref().ok()?.lines().position(|line| heads.iter().any(|head| line.contains(head)))
+        source?.lines().position(|line| heads.iter().any(|head| line.contains(head)))
     });
     let at = named.unwrap_or((*line as usize).saturating_sub(1));
     let listing = |source: &str| {
@@ -61,7 +54,7 @@ pub fn Source(SourceProps { protocol, line: SourceLine { file, line }, function,
         let function = function_around(&lines, at);
         let margin = lines.get(function.start).map_or(0, |first| indent(first));
         let shown = Vec::from_iter(lines[function.clone()].iter().map(|line| &line[margin.min(indent(line))..]));
-        let all = sources.iter().flatten().flat_map(Sources::values).map(String::as_str);
+        let all = sources.ready().into_iter().flat_map(|all| all.values()).map(String::as_str);
         let off = variants.as_ref().map(|ids| flags_off(all, &Vec::from_iter(ids.iter().map(String::as_str))));
         let idle = idle_parts(&shown, &off.unwrap_or_default());
         let draw = |(index, (line, idle)): (usize, (&&str, &Vec<Range<usize>>))| {
@@ -84,10 +77,11 @@ pub fn Source(SourceProps { protocol, line: SourceLine { file, line }, function,
     html! {
         <>
             <p class="path">{ t!("rules-file", file = file.as_str(), line = at + 1) }</p>
-            { match &source {
-                None => html! { <p data-loading="" /> },
-                Some(Ok(source)) => listing(source),
-                Some(Err(why)) => html! { <p role="alert">{ say(why) }</p> },
+            { match (&sources, source) {
+                (_, Some(source)) => listing(source),
+                (Loaded::Loading, _) => html! { <p data-loading="" /> },
+                (Loaded::Failed(why), _) => html! { <p role="alert">{ say(why) }</p> },
+                (Loaded::Ready(_), _) => html! { <p role="alert">{ t!("fetch-failed", file = file.as_str()) }</p> },
             } }
         </>
     }
@@ -105,8 +99,8 @@ fn dim(line: &str, idle: &[Range<usize>]) -> Html {
     html! { <>{ parts }{ &line[end..] }{ "\n" }</> }
 }
 
-async fn fetch_sources(protocol: &str) -> Result<Sources, Text> {
-    let url = site::program_file(&format!("engine-{}-code.json", family_of(protocol).unwrap_or_default()));
+async fn fetch_sources(protocol: String) -> Result<Rc<Sources>, Text> {
+    let url = site::program_file(&format!("engine-{}-code.json", family_of(&protocol).unwrap_or_default()));
     let json = fetch_text(url.strip_prefix(&site::root()).unwrap_or(&url)).await?;
-    Ok(serde_json::from_str(&json).unwrap_or_default())
+    Ok(Rc::new(serde_json::from_str(&json).unwrap_or_default()))
 }

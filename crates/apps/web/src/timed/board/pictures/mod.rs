@@ -10,7 +10,7 @@ mod spans;
 
 use quorum_kernel::inspect::Picture;
 use quorum_scene::{PictureView, i18n::say};
-use yew::{Callback, Html, component, html, use_context, use_node_ref};
+use yew::{Callback, Html, component, html, use_context};
 
 use self::actor::Cast;
 use super::FloorProps;
@@ -19,7 +19,7 @@ use crate::{
         Deferred, Painters,
         controls::{is_real_time, picture_of},
         playback::{Frames, Turn},
-        set, use_painters,
+        use_painters,
     },
     widgets::Styled,
 };
@@ -40,11 +40,10 @@ pub fn picture_stage(floor: FloorProps) -> Html {
 #[component]
 fn StyledPicture(floor: &FloorProps) -> Html {
     crate::platform::use_translation();
-    let (scene, figure, drawn_us) = (&floor.scene, use_node_ref(), floor.scene.clock.now_us as f64);
+    let (scene, drawn_us) = (&floor.scene, floor.scene.clock.now_us as f64);
     let mut painters = Painters::at(use_context::<Frames>().map_or(drawn_us, |frames| frames.now()));
     // Between two scenes, the style sheet moves everything on a time axis by this many milliseconds.
-    let painted = figure.clone();
-    painters.add(move |now| set(&painted, "style", &format!("--passed:{:.1}", (now - drawn_us) / 1_000.0)));
+    let figure = painters.attribute("style", move |now| format!("--passed:{:.1}", (now - drawn_us) / 1_000.0));
     use_painters(painters);
     let Some((view, PictureView { picture, .. })) = picture_of(scene) else { return Html::default() };
     let cast = Cast { floor, drawn: Default::default() };

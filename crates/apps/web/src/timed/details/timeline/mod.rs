@@ -15,7 +15,7 @@ use super::views::{Axis, Scale, draw_axis};
 use crate::{
     platform::use_width,
     t,
-    timed::run::{Painters, set, use_painters},
+    timed::run::{Painters, use_painters},
     widgets::tone_class,
 };
 
@@ -44,13 +44,9 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
     let scale = axis.scale(scene, width);
     let rows = BranchRows::new(timeline, clock.branch);
     let cursor_row = rows.row_at(clock.now_us);
-    let cursor = NodeRef::default();
-    let painted = cursor.clone();
     let mut painters = Painters::default();
-    painters.add(move |now_us| {
-        let x = scale.x(now_us).clamp(-20.0, scale.width);
-        set(&painted, "transform", &format!("translate({x:.1} 0)"));
-    });
+    let x = move |now_us| scale.x(now_us).clamp(-20.0, scale.width);
+    let cursor = painters.attribute("transform", move |now_us| format!("translate({:.1} 0)", x(now_us)));
     use_painters(painters);
     use_row_in_view(&place, cursor_row);
     let height = timeline.branches.len() as f64 * ROW + 4.0;
@@ -122,10 +118,8 @@ fn scrubber(scene: &Rc<Scene>, scale: Scale, place: &NodeRef, on_jump: Callback<
         if down {
             let _not_captured = rows.set_pointer_capture(event.pointer_id());
             let row = ((f64::from(event.client_y()) - bounds.top()) / ROW).max(0.0) as usize;
-            let other =
-                scene.timeline.branches.get(row).filter(|branch| {
-                    branch.id != scene.clock.branch && to_us > branch.from_us && to_us <= branch.to_us
-                });
+            let is_hit = |it: &&BranchView| it.id != scene.clock.branch && to_us > it.from_us && to_us <= it.to_us;
+            let other = scene.timeline.branches.get(row).filter(is_hit);
             // The current run includes the start of its parent branches. A press there doesn't switch branches.
             let on_run = BranchRows::new(&scene.timeline, scene.clock.branch).shared_until(row);
             if let Some(branch) = other.filter(|_| on_run.is_none_or(|until| to_us > until)) {

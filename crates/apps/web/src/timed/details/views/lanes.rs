@@ -14,7 +14,7 @@ use super::{
 use crate::{
     platform::{Segment, point, use_width},
     t,
-    timed::run::{Painters, set, state::Motion, use_painters},
+    timed::run::{Painters, state::Motion, use_painters},
     widgets::tone_class,
 };
 
@@ -45,12 +45,8 @@ pub fn Lanes(props: &LanesProps) -> Html {
     let width = use_width(&track, 560.0);
     let scale = axis.scale(scene, width);
     let mut painters = Painters::default();
-    let cursor = NodeRef::default();
-    let painted = cursor.clone();
-    painters.add(move |now_us| {
-        let x = scale.x(now_us).clamp(-20.0, scale.width);
-        set(&painted, "style", &format!("transform:translateX({x:.1}px)"));
-    });
+    let x = move |now_us| scale.x(now_us).clamp(-20.0, scale.width);
+    let cursor = painters.attribute("style", move |now_us| format!("transform:translateX({:.1}px)", x(now_us)));
     let now_us = scene.clock.now_us;
     let drawn: Vec<Html> =
         lanes.lanes.iter().map(|lane| draw_lane(lane, &scale, now_us, motion, &mut painters)).collect();
@@ -120,15 +116,10 @@ fn draw_bar(bar: &BarView, placed: &PlacedBar, scale: &Scale, is_described: bool
         classes!("bar", bar.faulty.then_some("faulty"), bar.to_us.is_none().then_some("open"), tone_class(bar.tone));
     let PlacedBar { left, width, row, words, .. } = *placed;
     let place = move |width: f64| format!("left:{left:.1}px;width:{width:.1}px");
-    let body = NodeRef::default();
-    if bar.to_us.is_none() {
-        // A bar without an end grows with time.
-        let (body, scale) = (body.clone(), *scale);
-        painters.add(move |now_us| {
-            let right = scale.x(now_us).clamp(left + 3.0, scale.width.max(left + 3.0));
-            set(&body, "style", &place(right - left));
-        });
-    }
+    // A bar without an end grows with time.
+    let (axis, least) = (*scale, left + 3.0);
+    let grown = move |now_us| place(axis.x(now_us).clamp(least, axis.width.max(least)) - left);
+    let body = if bar.to_us.is_none() { painters.attribute("style", grown) } else { NodeRef::default() };
     let tick = bar.tick.map(|(us, number)| (scale.x(us as f64), number));
     let tick = tick.filter(|(x, _)| (0.0..=scale.width).contains(x));
     html! {

@@ -4,7 +4,7 @@ use quorum_kernel::{CompactSort, NodeId, inspect::Tone};
 use quorum_scene::{
     DiagramBar, DiagramBranch, DiagramEvent, DiagramFate, DiagramMessage, DiagramPlace, EventIcon, Scene, i18n::say,
 };
-use yew::{Html, NodeRef, html};
+use yew::{Html, html};
 
 use super::{
     causality::{Relation, Relations},
@@ -18,7 +18,7 @@ use crate::{
     t,
     timed::{
         details::views::lines::Lines,
-        run::{Painters, set, state::Motion},
+        run::{Painters, state::Motion},
     },
     widgets::tone_class,
 };
@@ -228,24 +228,18 @@ impl Picture<'_> {
         let moving = branch.messages.iter().filter(|message| self.is_in_transit(message));
         let moving = moving.map(|message| {
             let way = self.paper.way(Side::Current, branch, message);
-            let (trail, glyph, cursor) = (NodeRef::default(), NodeRef::default(), self.cursor());
-            let place = move |now_us: f64| {
-                let at = at_x(&way, cursor.x(now_us));
-                let line = format!("M{:.1} {:.1}L{:.1} {:.1}", way.start.x, way.start.y, at.x, at.y);
-                (line, format!("translate({:.1} {:.1})", at.x, at.y))
-            };
-            let (line, transform) = place(painters.now());
-            let painted = (trail.clone(), glyph.clone());
-            painters.add(move |now_us| {
-                let (line, transform) = place(now_us);
-                set(&painted.0, "d", &line);
-                set(&painted.1, "transform", &transform);
-            });
+            let cursor = self.cursor();
+            let place = move |now_us: f64| at_x(&way, cursor.x(now_us));
+            let line = move |Point { x, y }| format!("M{:.1} {:.1}L{x:.1} {y:.1}", way.start.x, way.start.y);
+            let transform = |Point { x, y }| format!("translate({x:.1} {y:.1})");
+            let trail = painters.attribute("d", move |now_us| line(place(now_us)));
+            let glyph = painters.attribute("transform", move |now_us| transform(place(now_us)));
+            let at = place(painters.now());
             let related = if self.is_related(Side::Current, message) { " related" } else { "" };
             html! {
                 <g key={key(message)} class={format!("moving {}{related}", tone_class(message.look.tone))}>
-                    <path ref={trail} d={line} />
-                    <g ref={glyph} {transform}><circle class="ground" r="8" />{ glyph_of(message.look) }</g>
+                    <path ref={trail} d={line(at)} />
+                    <g ref={glyph} transform={transform(at)}><circle class="ground" r="8" />{ glyph_of(message.look) }</g>
                 </g>
             }
         });
@@ -254,11 +248,9 @@ impl Picture<'_> {
 
     /// The line of the cursor, and the ground behind everything that comes after it.
     fn draw_cursor(&self, painters: &mut Painters) -> Html {
-        let (line, cursor) = (NodeRef::default(), self.cursor());
+        let cursor = self.cursor();
         let transform = move |now_us: f64| format!("translate({:.1} 0)", cursor.x(now_us));
-        let now = transform(painters.now());
-        let painted = line.clone();
-        painters.add(move |now_us| set(&painted, "transform", &transform(now_us)));
+        let (now, line) = (transform(painters.now()), painters.attribute("transform", transform));
         let (width, height) = (self.paper.width(), self.paper.height());
         html! {
             <g ref={line} class="now" transform={now}>
@@ -290,9 +282,7 @@ impl Picture<'_> {
     /// The times above the lanes, and how long folded waits were.
     fn draw_times(&self) -> Html {
         let events = &self.paper.diagram.branch.events;
-        let mut last = f64::NEG_INFINITY;
-        let mut times = Vec::new();
-        let mut folds = Vec::new();
+        let (mut last, mut times, mut folds) = (f64::NEG_INFINITY, Vec::new(), Vec::new());
         for (index, event) in events.iter().enumerate() {
             let x = self.paper.x(event.x);
             let is_first = self.paper.diagram.part.0 == 0;
@@ -400,11 +390,8 @@ fn event_label(event: &DiagramEvent, at: Point) -> Option<LabelRequest> {
 fn sides(links: &[(NodeId, NodeId)]) -> Option<String> {
     let (a, b) = links.first()?;
     let across = |node: &NodeId| -> Vec<NodeId> {
-        let other = |(one, other): &(NodeId, NodeId)| match node {
-            node if node == one => Some(*other),
-            node if node == other => Some(*one),
-            _ => None,
-        };
+        let other =
+            |&(one, other): &(NodeId, NodeId)| (*node == one).then_some(other).or((*node == other).then_some(one));
         let mut nodes = Vec::from_iter(links.iter().filter_map(other));
         nodes.compact_sort();
         nodes.dedup();
