@@ -1,6 +1,13 @@
 //! The web page of Quorum Lab. Its program is in `bin`, and nothing else is meant to use this library.
 #![doc(hidden)]
 
+/// Returns a message in the reader's language: `t!("tab-title", title = name)`.
+macro_rules! t {
+    ($id:literal $(, $name:ident = $value:expr)* $(,)?) => {
+        quorum_scene::i18n::say(&quorum_kernel::Text::new($id)$(.with(stringify!($name), $value))*)
+    };
+}
+
 mod board;
 mod files;
 mod game;

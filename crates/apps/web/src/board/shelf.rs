@@ -14,7 +14,6 @@ use yew::{Html, classes, html};
 use super::art;
 use crate::{
     files::own_picture,
-    t,
     widgets::{draw_icon, draw_picture},
 };
 

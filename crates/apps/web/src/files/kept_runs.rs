@@ -7,10 +7,9 @@ use quorum_lesson::BoardRun;
 use serde::{Deserialize, Serialize};
 
 use crate::platform::{
+    Query, Route,
     browser::{keep_storage, keys_in, random, storage, store, stored, unstore},
-    query::Query,
-    route::{Route, rename_page},
-    site,
+    rename_page, site,
 };
 
 const PREFIX: &str = "quorum.run.";

@@ -10,12 +10,9 @@ use yew::{hook, use_effect_with, use_mut_ref, use_state};
 
 use super::{drafts::load_draft, earlier_progress, load_progress, stored_name};
 use crate::platform::{
-    Loaded,
+    Loaded, Query, Route,
     browser::{keys_in, tab_storage},
-    fetch_text, pack,
-    query::Query,
-    route::Route,
-    unpack, use_refreshed, use_translation,
+    fetch_text, pack, unpack, use_refreshed, use_translation,
 };
 
 /// Fetches the site's curriculum.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorum_scene::Roster;
 
 use super::LessonFiles;
-use crate::platform::{browser::GivenFile, files_worker::HandInFile, route::Route};
+use crate::platform::{Route, browser::GivenFile, files_worker::HandInFile};
 
 /// A roster, with its file's name.
 pub type RosterFile = (String, Rc<Roster>);

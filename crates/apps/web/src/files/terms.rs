@@ -5,7 +5,7 @@ use quorum_lesson::Lesson;
 use quorum_scene::i18n::Language;
 
 use super::{LessonFiles, fetch_curriculum};
-use crate::platform::query::Query;
+use crate::platform::Query;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Terms {

@@ -10,12 +10,7 @@ use crate::{
     files::{LessonFiles, Terms},
     game::{GameSession, new_order},
     lesson::{LessonBar, menu_item, menu_step},
-    platform::{
-        chosen_index,
-        query::{Layout, Query},
-        route::Route,
-    },
-    t,
+    platform::{Layout, Query, Route, chosen_index},
     widgets::{Medal, draw_icon},
 };
 

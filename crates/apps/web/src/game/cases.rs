@@ -5,7 +5,7 @@ use quorum_lesson::prose::{Block, Inline, Question, plain};
 use yew::{Callback, Html, classes, html};
 
 use super::words::{Words, line};
-use crate::{board::art::era_class, t};
+use crate::board::art::era_class;
 
 /// In a column's example, this stands for the row's.
 const OPEN: char = '?';

@@ -15,10 +15,7 @@ use super::{
     rules::{choice, option_choice},
     words::{Words, line, sentence},
 };
-use crate::{
-    t,
-    widgets::{draw_icon, on_single_click},
-};
+use crate::widgets::{draw_icon, on_single_click};
 
 /// The icons of a level's buttons, by their actions.
 const ICONS: [(&str, &str); 4] = [("undo", "undo"), ("restart", "seed"), ("hint", "help"), ("give-up", "shield")];

@@ -7,8 +7,7 @@ use super::GameSession;
 use crate::{
     files::LessonFiles,
     lesson::{LessonsAfter, ProseRenderer, draw_incident, prose_blocks},
-    platform::{query::Query, route::Route},
-    t,
+    platform::{Query, Route},
     widgets::{ChapterLink, Medal, draw_icon, draw_medal},
 };
 

@@ -17,7 +17,7 @@ use super::{
     rules::rule_list,
     words::{Words, line, sentence},
 };
-use crate::{files::LessonFiles, game::board::still, t, widgets::Styled};
+use crate::{files::LessonFiles, game::board::still, widgets::Styled};
 
 /// A step's first screen, and how the checker plays it.
 #[derive(Clone)]

@@ -14,11 +14,7 @@ use crate::{
     files::{LessonFiles, TabEntry, Terms, Work, use_names},
     game::{GameSession, GameView, Storing, new_order, use_game},
     lesson::{NextEngine, StorageRisk, confirm_start_over, hand_in_dialog},
-    platform::{
-        query::{Layout, use_query},
-        set_state, use_translation,
-    },
-    t,
+    platform::{Layout, set_state, use_query, use_translation},
     teach::{check_dialog, teach_dialog},
     widgets::Styled,
 };

@@ -9,7 +9,7 @@ use quorum_kernel::Text;
 use quorum_scene::i18n;
 use wasm_bindgen::{JsCast, JsValue};
 
-use crate::platform::worker::Worker;
+use crate::platform::Worker;
 
 /// Starts the program for a protocol's board. See [`Worker::load`].
 pub fn start_worker(

@@ -12,7 +12,6 @@ use super::{
 };
 use crate::{
     board::art,
-    t,
     widgets::{draw_icon, on_single_click},
 };
 

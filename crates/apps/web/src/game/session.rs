@@ -20,12 +20,7 @@ use crate::{
         LessonFiles, TabEntry, Terms, Work, forget_in_tab, is_first_warning, load_progress, save_progress,
         use_storage_changes,
     },
-    platform::{
-        browser,
-        query::{Layout, use_query},
-        site,
-        worker::Worker,
-    },
+    platform::{Layout, Worker, browser, site, use_query},
 };
 
 /// The storage has lost progress that it had.

@@ -10,7 +10,6 @@ use yew::{Html, classes, html};
 use super::words::{Talk, Words, line};
 use crate::{
     board::art,
-    t,
     widgets::{Medal, draw_medal},
 };
 

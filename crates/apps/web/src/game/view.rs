@@ -16,7 +16,6 @@ use crate::{
     files::LessonFiles,
     game::board::Board,
     platform::{browser, set_state, use_translation},
-    t,
 };
 
 thread_local! {

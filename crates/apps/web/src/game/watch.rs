@@ -18,7 +18,6 @@ use super::{
 use crate::{
     files::use_names,
     platform::{use_task, use_translation},
-    t,
     teach::grades::LevelWork,
     widgets::{Styled, when_loaded},
 };

@@ -12,7 +12,7 @@ use quorum_lesson::{
 };
 use yew::{Html, html};
 
-use crate::{lesson::ProseRenderer, t};
+use crate::lesson::ProseRenderer;
 
 /// A game's text, for the open step.
 #[derive(Clone, Copy)]

@@ -15,7 +15,6 @@ use super::{
 };
 use crate::{
     board::art,
-    t,
     widgets::{Medal, draw_medal},
 };
 

@@ -4,8 +4,7 @@ use yew::{Callback, Html, html};
 
 use crate::{
     files::{LessonFiles, LessonOrigin, earlier_progress},
-    platform::query::{Layout, Query},
-    t,
+    platform::{Layout, Query},
 };
 
 /// Offers the lesson check to an author who has opened a lesson from files.

@@ -5,8 +5,7 @@ use yew::{Callback, Html, html};
 use super::{ScreenMenu, home_link, menu_item};
 use crate::{
     files::LessonFiles,
-    platform::query::{Layout, Query},
-    t,
+    platform::{Layout, Query},
 };
 
 pub struct LessonBar<'a> {

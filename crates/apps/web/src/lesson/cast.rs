@@ -5,7 +5,7 @@ use yew::{Html, Properties, component};
 use super::lesson_loading;
 use crate::{
     files::{use_lesson_files, use_names_of},
-    platform::{Loaded, query::Query},
+    platform::{Loaded, Query},
 };
 
 #[derive(Properties, PartialEq)]

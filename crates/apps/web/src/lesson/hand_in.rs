@@ -7,8 +7,7 @@ use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_state};
 use super::name_form::name_field;
 use crate::{
     files::{LessonFiles, Work},
-    platform::{Loaded, field_value, pack, route::Route, set_state, use_task},
-    t,
+    platform::{Loaded, Route, field_value, pack, set_state, use_task},
     widgets::{CopyField, Modal, draw_icon},
 };
 

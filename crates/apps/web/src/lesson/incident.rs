@@ -4,7 +4,7 @@ use quorum_lesson::{Incident, prose::Block};
 use yew::{Html, html};
 
 use super::ProseRenderer;
-use crate::{t, widgets::draw_icon};
+use crate::widgets::draw_icon;
 
 /// An incident's date, name, damage and source.
 pub fn draw_incident(incident: &Incident, text: &[Block], renderer: &ProseRenderer) -> Html {

@@ -3,8 +3,7 @@
 use yew::{Callback, Html, component, html, html::ChildrenProps};
 
 use crate::{
-    platform::{focus, query::use_query, route::Route, use_theme, use_translation},
-    t,
+    platform::{Route, focus, use_query, use_theme, use_translation},
     widgets::{draw_icon, language_chooser, search_field, theme_button},
 };
 

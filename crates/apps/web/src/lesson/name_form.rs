@@ -7,7 +7,6 @@ use yew::{Html, Properties, SubmitEvent, UseStateHandle, component, html, use_st
 use crate::{
     files::Work,
     platform::{field_value, on_demand::on_demand, set_state, site, use_task},
-    t,
 };
 
 pub fn name_field(typed: &UseStateHandle<String>, readonly: bool) -> Html {

@@ -5,8 +5,7 @@ use yew::{Html, Properties, component, html, use_effect_with};
 
 use crate::{
     files::{LessonFiles, use_lessons_after},
-    platform::{route::Route, site},
-    t,
+    platform::{Route, site},
     widgets::draw_icon,
 };
 

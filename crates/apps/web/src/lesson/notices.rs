@@ -3,7 +3,7 @@
 use quorum_scene::{Text, i18n::say};
 use yew::{Html, html};
 
-use crate::{platform::route::Route, t, widgets::plain_page};
+use crate::{platform::Route, widgets::plain_page};
 
 pub fn lesson_loading() -> Html {
     plain_page(html! { <main role="status" data-loading=""><p>{ t!("lesson-loading") }</p></main> })

@@ -8,7 +8,7 @@ use quorum_scene::{
 use yew::{Html, html};
 
 use super::terms::definition_id;
-use crate::platform::{route::Route, typography::separates_words};
+use crate::platform::{Route, separates_words};
 
 /// Draws a lesson's text, including the message kinds and nodes that it mentions.
 #[derive(Clone, Default)]

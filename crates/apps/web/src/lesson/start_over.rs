@@ -2,7 +2,7 @@
 
 use yew::{Callback, Html, html};
 
-use crate::{t, widgets::Modal};
+use crate::widgets::Modal;
 
 /// Asks for confirmation before a lesson starts over, which deletes the progress and the run.
 pub fn confirm_start_over(title: &str, keep: &Callback<()>, start_over: &Callback<()>) -> Html {

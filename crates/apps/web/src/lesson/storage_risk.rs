@@ -9,7 +9,6 @@ use crate::{
         browser::{save_text, storage_risk},
         use_task, use_translation,
     },
-    t,
 };
 
 #[derive(Properties, PartialEq)]

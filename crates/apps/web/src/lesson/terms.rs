@@ -10,10 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
 use yew::{Html, Properties, component, html};
 
-use crate::{
-    platform::{find, intercept, route::Route, use_listeners},
-    t,
-};
+use crate::platform::{Route, find, intercept, use_listeners};
 
 /// How long the pointer has to rest on a term. With a shorter time, definitions would flicker while the pointer crosses
 /// the text.

@@ -16,13 +16,9 @@ use super::{
 use crate::{
     lesson::dead_end,
     platform::{
-        CurrentLanguage, LanguageAction, choose,
-        on_demand::on_demand,
-        query::Query,
-        route::{Route, use_route},
-        set_state, use_languages,
+        CurrentLanguage, LanguageAction, Query, Route, choose, on_demand::on_demand, set_state, use_languages,
+        use_route,
     },
-    t,
     teach::check_dialog,
     widgets::{OpenFiles, drop_veil, success_toast, toast, toast_with, waiting::page},
 };

@@ -7,12 +7,7 @@ use yew::{Callback, ContextProvider, Html, Properties, component, html, use_memo
 use super::lesson::LoadedLesson;
 use crate::{
     files::{allow_searches, load_draft},
-    platform::{
-        Loaded,
-        query::{Layout, Query},
-        use_task, use_title,
-    },
-    t,
+    platform::{Layout, Loaded, Query, use_task, use_title},
     teach::{
         download_button,
         editor::{Desk, DraftList, Preview, open_draft},

@@ -6,8 +6,7 @@ use yew::{Callback, Html, Properties, component, html, use_effect_with};
 use crate::{
     files::{LessonFiles, Terms, use_lesson_files, use_names, use_work},
     game::{GameView, Storing, use_game},
-    platform::{Loaded, query::Query},
-    t,
+    platform::{Loaded, Query},
     widgets::Styled,
 };
 

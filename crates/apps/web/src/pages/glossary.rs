@@ -10,8 +10,7 @@ use super::catalog::{Catalog, use_catalog};
 use crate::{
     files::use_glossary,
     lesson::english_name,
-    platform::{Loaded, field_value, find, route::Route, set_state, use_title, use_translation},
-    t,
+    platform::{Loaded, Route, field_value, find, set_state, use_title, use_translation},
     widgets::Header,
 };
 

@@ -11,12 +11,10 @@ use super::{
 use crate::{
     files::{export_progress, use_storage_changes},
     platform::{
-        Loaded,
-        route::Route,
+        Loaded, Route,
         site::{guide_href, page_href},
         use_title,
     },
-    t,
     widgets::{FilePicker, Header, Offline, draw_icon},
 };
 

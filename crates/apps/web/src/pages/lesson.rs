@@ -10,13 +10,7 @@ use crate::{
     files::{LessonFiles, Terms, Work, use_lesson_files, use_work},
     game::{GamePage, practice_href},
     lesson::{NameForm, draft_banner, edition_banner, lesson_failed, lesson_loading, notice},
-    platform::{
-        Loaded,
-        on_demand::on_demand,
-        query::{Layout, Query, use_query},
-        set_state, use_title, use_translation,
-    },
-    t,
+    platform::{Layout, Loaded, Query, on_demand::on_demand, set_state, use_query, use_title, use_translation},
     teach::check_dialog,
     timed::TimedLesson,
     widgets::{

@@ -8,7 +8,7 @@ use crate::{
     game,
     lesson::prose_blocks,
     platform::use_task,
-    t, timed,
+    timed,
     widgets::{Header, when_loaded},
 };
 

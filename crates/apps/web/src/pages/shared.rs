@@ -8,13 +8,7 @@ use super::{embedded_run::NamedRun, lesson::LessonPage, sandboxes::sandbox_page}
 use crate::{
     files::LessonFiles,
     lesson::{WithCast, run_failed},
-    platform::{
-        Loaded,
-        query::{Layout, Query, use_query},
-        route::Route,
-        unpack, use_task, use_title,
-    },
-    t,
+    platform::{Layout, Loaded, Query, Route, unpack, use_query, use_task, use_title},
     timed::{FigurePage, recorded_step},
     widgets::plain_page,
 };

@@ -3,7 +3,6 @@
 use yew::{hook, use_effect_with};
 
 use super::use_translation;
-use crate::t;
 
 /// Sets the title of the browser's tab, in the reader's language.
 #[hook]

@@ -18,7 +18,6 @@ use super::{
 use crate::{
     files::fetch_glossary,
     platform::{fetch_text, use_task},
-    t,
     widgets::{Modal, when_loaded},
 };
 

@@ -5,7 +5,6 @@ use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
 use crate::{
     platform::{browser::GivenFile, files_worker::check_history, use_task, use_title, use_translation},
-    t,
     widgets::{FilePicker, consistency, draw_icon, plain_page, verdict_table, when_loaded},
 };
 

@@ -8,14 +8,7 @@ use yew::{Callback, Html, Properties, component, html, use_effect_with, use_stat
 use super::{Tool, download_button};
 use crate::{
     files::{LessonFiles, LessonOrigin, load_draft},
-    platform::{
-        browser::save_text,
-        query::{Layout, Query},
-        route::Route,
-        site::guide_href,
-        use_task,
-    },
-    t,
+    platform::{Layout, Query, Route, browser::save_text, site::guide_href, use_task},
     widgets::{CopyField, FilePicker, Modal, embed_code, link_field, when_loaded},
 };
 

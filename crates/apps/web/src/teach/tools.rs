@@ -9,10 +9,7 @@ use quorum_lesson::{GRADING_MS_MAX, ToolRequest};
 use serde::de::DeserializeOwned;
 use wasm_bindgen::JsValue;
 
-use crate::platform::{
-    engine,
-    worker::{Answers, Worker},
-};
+use crate::platform::{Answers, Worker, engine};
 
 /// The worker is loaded for the first request, and again after it broke. Dropping this stops it.
 pub struct Tools {

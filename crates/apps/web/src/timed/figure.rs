@@ -10,10 +10,10 @@ use yew::{Html, Properties, component, hook, html, use_effect_with, use_memo};
 
 use super::screen::{Stage, screen_root, sentences, use_cards, use_subjects};
 use crate::{
-    platform::query::use_query,
+    platform::use_query,
     timed::{
         board::FloorProps,
-        run::{RunProps, Session, controls::broken_property, playback::Clip, use_session},
+        run::{Clip, RunProps, Session, broken_property, use_session},
         widgets::StoryCaption,
     },
 };

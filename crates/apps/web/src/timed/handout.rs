@@ -13,11 +13,10 @@ use yew::{ContextProvider, Html, html};
 use crate::{
     files::LessonFiles,
     lesson::ProseRenderer,
-    t,
     timed::{
         board::FloorProps,
         lesson::{breaking, controls, turn},
-        run::{controls::task_of, engine::EngineClient, playback::Frames},
+        run::{Frames, engine::EngineClient, task_of},
     },
 };
 

@@ -12,18 +12,12 @@ use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo
 use crate::{
     files::{LessonFiles, Terms, Work, use_glossary},
     lesson::{StorageRisk, confirm_start_over, draft_banner, edition_banner, hand_in_dialog},
-    platform::{
-        Loaded,
-        engine::search_script,
-        query::{Layout, use_query},
-        set_state, site, use_translation,
-    },
-    t,
+    platform::{Layout, Loaded, engine::search_script, set_state, site, use_query, use_translation},
     timed::{
         lesson::{ChallengeDialog, Workshop, use_work_tracking},
         progress::{use_resumed, use_saved_progress, use_saving},
         review::use_review,
-        run::{Session, state::Dialog, use_session},
+        run::{Dialog, Session, use_session},
         screen::LessonScreen,
     },
     widgets::Styled,

@@ -9,14 +9,9 @@ use super::details::Detail;
 use crate::{
     files::LessonFiles,
     platform::on_demand::{Task, on_demand},
-    t,
     teach::{Tool, check_dialog, editor::CaptureDialog, teach_dialog},
-    timed::run::{
-        Session,
-        selection::Variant,
-        state::{AppAction, Dialog, Pane},
-    },
-    widgets::{draw_icon, runs::RunsDialog, waiting::part},
+    timed::run::{AppAction, Dialog, Pane, Session, Variant},
+    widgets::{RunsDialog, draw_icon, waiting::part},
 };
 
 /// The open dialog.

@@ -9,7 +9,7 @@ use yew::{hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
 
 use crate::{
     files::{LessonFiles, is_first_warning, load_progress, save_progress},
-    platform::query::use_query,
+    platform::use_query,
     timed::run::Session,
 };
 

@@ -6,7 +6,6 @@ use quorum_scene::{Recording, recorded_code};
 use yew::{Callback, Html, hook, html, use_memo, use_state_eq};
 
 use crate::{
-    t,
     timed::widgets::action_button,
     widgets::{draw_code, plain_page},
 };

@@ -4,7 +4,7 @@ use quorum_kernel::Text;
 use yew::{Html, Properties, component, html};
 
 use super::draw_icon;
-use crate::{platform::site, t};
+use crate::platform::site;
 
 #[derive(Properties, PartialEq)]
 pub struct ChapterLinkProps {

@@ -3,7 +3,7 @@
 use quorum_scene::{ModelVerdict, i18n::say};
 use yew::{Html, html};
 
-use crate::{t, widgets::draw_icon};
+use crate::widgets::draw_icon;
 
 pub fn consistency(verdicts: &[ModelVerdict]) -> Html {
     // A lesson can start with a view that has none, and shouldn't wait for this title.

@@ -4,10 +4,7 @@ use quorum_scene::link::ADDRESS_SAFE;
 use wasm_bindgen_futures::spawn_local;
 use yew::{Html, Properties, component, html, use_node_ref, use_state};
 
-use crate::{
-    platform::browser::{copy, select_text},
-    t,
-};
+use crate::platform::browser::{copy, select_text};
 
 #[derive(Properties, PartialEq)]
 pub struct CopyFieldProps {

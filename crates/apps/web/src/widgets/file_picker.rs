@@ -5,7 +5,6 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html, use_context};
 
 use super::draw_icon;
-use crate::t;
 
 /// Opens the files in a picker's `FileList` or in a drop's `DataTransfer`.
 pub type OpenFiles = Callback<JsValue>;

@@ -4,10 +4,7 @@ use quorum_scene::i18n::Language;
 use yew::{Callback, Html, Properties, component, html};
 
 use super::{draw_icon, icon::icon_button};
-use crate::{
-    platform::{CurrentLanguage, field_value, route::Route, use_theme, use_translation},
-    t,
-};
+use crate::platform::{CurrentLanguage, Route, field_value, use_theme, use_translation};
 
 #[derive(Properties, PartialEq)]
 pub struct HeaderProps {

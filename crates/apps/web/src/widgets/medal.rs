@@ -2,8 +2,6 @@
 
 use yew::{Html, html};
 
-use crate::t;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Medal {
     Solved,

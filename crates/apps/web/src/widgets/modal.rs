@@ -4,7 +4,6 @@ use web_sys::HtmlDialogElement;
 use yew::{Callback, Html, MouseEvent, NodeRef, Properties, component, html, use_effect_with, use_node_ref};
 
 use super::draw_icon;
-use crate::t;
 
 #[derive(Properties, PartialEq)]
 pub struct ModalProps {

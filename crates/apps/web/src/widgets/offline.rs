@@ -5,10 +5,7 @@ use gloo::{events::EventListener, utils::window};
 use yew::{Html, component, html, use_force_update};
 
 use super::draw_icon;
-use crate::{
-    platform::{site, use_listeners},
-    t,
-};
+use crate::platform::{site, use_listeners};
 
 #[component]
 pub fn Offline() -> Html {

@@ -10,8 +10,7 @@ use yew::{Callback, Event, Html, Properties, component, html, use_force_update, 
 
 use crate::{
     files::KeptRun,
-    platform::{browser::save_text, fetch_text, field_value, query::Query, route::Route, use_task, use_translation},
-    t,
+    platform::{Query, Route, browser::save_text, fetch_text, field_value, use_task, use_translation},
     widgets::{FilePicker, Modal, Styled, icon::icon_button, when_loaded},
 };
 

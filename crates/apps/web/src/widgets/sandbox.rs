@@ -5,10 +5,7 @@ use quorum_scene::i18n::say;
 use yew::{Callback, Html, html};
 
 use super::{CopyField, FilePicker, Modal, draw_icon, embed_code, link_field};
-use crate::{
-    platform::query::{Layout, Query},
-    t,
-};
+use crate::platform::{Layout, Query};
 
 /// All that an embedded run has above it.
 pub fn embedded_bar(title: String) -> Html {

@@ -3,8 +3,6 @@
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast, html};
 
-use crate::t;
-
 pub fn time_slider(at: u32, end: u32, marks: &mut dyn Iterator<Item = u32>, on_seek: &Callback<u32>) -> Html {
     let oninput =
         on_seek.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u32);

@@ -5,7 +5,6 @@ use quorum_scene::{Problem, i18n::say};
 use yew::{Callback, Html, html};
 
 use super::draw_icon;
-use crate::t;
 
 /// Shows an error at the bottom of the stage, if there is one. The region is always there, so that screen readers
 /// announce new errors.

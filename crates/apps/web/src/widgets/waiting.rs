@@ -5,7 +5,6 @@ use yew::{Callback, Html, Properties, component, html, use_state};
 
 use crate::{
     platform::{Loaded, on_demand::OnDemand, use_task, use_translation},
-    t,
     widgets::{Styled, plain_page, success_toast, toast_with, when_loaded},
 };
 

@@ -7,7 +7,6 @@ use yew::{Html, classes, html};
 
 use crate::{
     board::{art, shelf::Shelf},
-    t,
     widgets::draw_picture,
 };
 

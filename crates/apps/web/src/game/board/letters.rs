@@ -8,7 +8,6 @@ use yew::{Html, classes, html};
 use super::moves::Moves;
 use crate::{
     board::{art, envelope::Envelope},
-    t,
     widgets::draw_icon,
 };
 

@@ -26,12 +26,7 @@ use yew::{
 use self::{moves::Moves, places::Places};
 use crate::{
     board::{art, envelope, motion::use_motion},
-    platform::{
-        browser, distinct,
-        query::{Layout, use_query},
-        use_translation,
-    },
-    t,
+    platform::{Layout, browser, distinct, use_query, use_translation},
     widgets::draw_icon,
 };
 

@@ -9,10 +9,7 @@ use quorum_scene::i18n::{name, say};
 use yew::{Callback, Html, classes, html};
 
 use super::places::Places;
-use crate::{
-    t,
-    widgets::{draw_icon, on_single_click},
-};
+use crate::widgets::{draw_icon, on_single_click};
 
 /// What can be pressed on the board.
 #[derive(Clone, Copy)]

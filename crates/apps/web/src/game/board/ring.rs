@@ -10,7 +10,7 @@ use quorum_scene::i18n::name;
 use yew::{Html, classes, html};
 
 use super::moves::Moves;
-use crate::{board::art, t};
+use crate::board::art;
 
 /// The places on a ring.
 const TURN: i32 = 1 << 16;

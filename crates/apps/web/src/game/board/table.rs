@@ -14,7 +14,6 @@ use crate::{
         art::{self, Expression},
         seat::{Fault, Seat},
     },
-    t,
     widgets::{draw_icon, draw_picture},
 };
 

@@ -8,11 +8,7 @@ use super::state::OpenRun;
 use crate::{
     lesson::{ScreenMenu, home_link, menu_item},
     platform::site,
-    t,
-    widgets::{
-        draw_icon,
-        sandbox::{embedded_bar, run_tools, tool},
-    },
+    widgets::{draw_icon, embedded_bar, run_tools, tool},
 };
 
 /// What's in front of the board.

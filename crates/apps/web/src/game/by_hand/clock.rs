@@ -9,7 +9,7 @@ use super::state::OpenRun;
 use crate::{
     files::{Captions, OnBoard},
     game::BoardProgram,
-    platform::{pack, query::Query, route::Route},
+    platform::{Query, Route, pack},
 };
 
 /// The link to the whole run, at the position that's shown.

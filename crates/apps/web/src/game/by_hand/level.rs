@@ -14,7 +14,6 @@ use super::{state::OpenRun, verbs::budgets};
 use crate::{
     game::BoardProgram,
     platform::{Loaded, field_value, use_task, use_translation},
-    t,
     teach::editor::{NewLevel, Sharing, verdict},
     widgets::{Styled, when_loaded},
 };

@@ -27,22 +27,14 @@ use crate::{
     files::{LessonFiles, use_lesson_files, use_names},
     game::{BoardProgram, board::Board},
     lesson::{lesson_loading, run_failed},
-    platform::{
-        Loaded,
-        query::{Query, use_query},
-        set_state, use_task, use_title, use_translation,
-    },
-    t,
-    widgets::{
-        Styled,
-        runs::{RunsDialog, fetch_prepared},
-    },
+    platform::{Loaded, Query, set_state, use_query, use_task, use_title, use_translation},
+    widgets::{RunsDialog, Styled, fetch_prepared},
 };
 
 /// Where a run on the board comes from.
 #[derive(Clone, PartialEq)]
 pub enum RunSource {
-    /// See [`Route::Board`](crate::platform::route::Route::Board).
+    /// See [`Route::Board`](crate::platform::Route::Board).
     Site(String),
     /// A file, a link or the browser's storage. In the last case, the run has an ID.
     Json { json: Rc<str>, kept: Option<String> },

@@ -13,18 +13,11 @@ use super::state::OpenRun;
 use crate::{
     game::BoardProgram,
     platform::{
-        Loaded, pack,
-        route::Route,
+        Loaded, Route, pack,
         site::{self, Film},
         use_task,
     },
-    t,
-    widgets::{
-        draw_icon,
-        runs::{export, file_name},
-        sandbox::{share_dialog, share_ways},
-        when_loaded,
-    },
+    widgets::{draw_icon, export, file_name, share_dialog, share_ways, when_loaded},
 };
 
 /// An animation shows at most this many moves. They are the last ones.

@@ -7,7 +7,6 @@ use super::state::OpenRun;
 use crate::{
     game::{choice, sentence},
     lesson::ProseRenderer,
-    t,
 };
 
 pub fn rules(open: &OpenRun, screen: Option<&Screen>, has_details: &UseStateHandle<bool>) -> Html {

@@ -7,7 +7,6 @@ use yew::{Callback, Html, InputEvent, Properties, component, html, use_effect_wi
 use super::state::OpenRun;
 use crate::{
     platform::field_value,
-    t,
     widgets::{draw_icon, time_slider},
 };
 

@@ -4,10 +4,7 @@ use quorum_board::Screen;
 use yew::{Event, Html, html};
 
 use super::state::OpenRun;
-use crate::{
-    t,
-    teach::levels::{Budgets, offered_verbs, verb_words},
-};
+use crate::teach::levels::{Budgets, offered_verbs, verb_words};
 
 /// A switch for each verb of the sandbox.
 pub fn switches(open: &OpenRun, screen: Option<&Screen>) -> Html {

@@ -11,8 +11,7 @@ use yew::{
 use super::plan::{LessonStatus, Stop};
 use crate::{
     files::{DeletedProgress, forget_progress, restore_progress},
-    platform::{focus_on, route::Route, use_translation},
-    t,
+    platform::{Route, focus_on, use_translation},
     widgets::{draw_icon, draw_medal, draw_picture},
 };
 

@@ -5,7 +5,7 @@ use quorum_lesson::IncidentSummary;
 use yew::{Html, html};
 
 use super::plan::{Plan, Stop};
-use crate::{platform::route::Route, t, widgets::draw_picture};
+use crate::{platform::Route, widgets::draw_picture};
 
 /// How many incidents have a card. The others are in a folded list.
 const CARDS: usize = 6;

@@ -13,7 +13,6 @@ pub use self::{
     plan::{LessonStatus, Plan},
     units::LessonMap,
 };
-use crate::t;
 
 /// The beginner's path, and the lessons in which learners invent a system. A site can lack either.
 pub fn draw_paths(plan: &Plan) -> Html {

@@ -12,7 +12,6 @@ use super::{
 use crate::{
     files::{choose_track, chosen_track},
     platform::{focus, use_translation},
-    t,
     widgets::draw_picture,
 };
 

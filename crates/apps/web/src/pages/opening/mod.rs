@@ -23,10 +23,10 @@ use self::{
 use crate::{
     files::OpenedFiles,
     platform::{
+        Route,
         browser::{GivenFile, has_files, read_files},
         intercept,
         on_demand::{Task, on_demand},
-        route::Route,
         use_listeners,
     },
     widgets::OpenFiles,
@@ -85,7 +85,7 @@ pub fn use_files(route: &Route) -> Files {
     use_effect_with(route.clone(), move |route| {
         let before = current.replace(route.clone());
         if let Route::Grades(Some(_)) = route {
-            let (path, link) = (crate::t!("grades-link"), route.href().replace("%20", ""));
+            let (path, link) = (t!("grades-link"), route.href().replace("%20", ""));
             let file = GivenFile { path, source: link.as_str().into(), text: Ok(link), is_too_long: false };
             on_files.emit(Some(vec![file]));
         }

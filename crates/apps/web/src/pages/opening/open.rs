@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     files::{KeptRun, OpenedFiles, import_progress},
-    platform::{browser::GivenFile, files_worker::convert_encodings, route::Route, site},
+    platform::{Route, browser::GivenFile, files_worker::convert_encodings, site},
     timed::recorded_step,
 };
 

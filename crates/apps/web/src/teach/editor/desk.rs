@@ -20,8 +20,7 @@ use super::{
 };
 use crate::{
     files::{LessonFiles, LessonOrigin},
-    platform::{Loaded, query::use_query, route::Route, set_state, site, use_task, use_translation},
-    t,
+    platform::{Loaded, Route, set_state, site, use_query, use_task, use_translation},
     teach::{Assignment, download_button},
     widgets::{Header, Modal},
 };

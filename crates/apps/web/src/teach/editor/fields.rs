@@ -134,7 +134,7 @@ impl Editor {
 
     /// A list that chooses the value at a JSON pointer.
     pub fn value_list(&self, name: (&str, String), path: String, options: Vec<(Value, String)>) -> Html {
-        let current = (self.draft().get(&path).clone(), crate::t!("editor-as-written"));
+        let current = (self.draft().get(&path).clone(), t!("editor-as-written"));
         self.list(name, current, options, move |editor, value| editor.edit(|draft| draft.set(&path, value)))
     }
 

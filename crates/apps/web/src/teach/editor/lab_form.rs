@@ -8,7 +8,6 @@ use super::{
     fields::TextField,
     state::Editor,
 };
-use crate::t;
 
 /// Each contract, with a request for the first run on the stage.
 const CONTRACTS: [(&str, &str); 7] = [

@@ -12,7 +12,6 @@ use super::{
     markdown::Spot,
     state::Editor,
 };
-use crate::t;
 
 /// The format allows no more.
 const STAKES_MAX: usize = 3;

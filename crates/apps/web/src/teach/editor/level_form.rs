@@ -7,8 +7,7 @@ use yew::{Html, html};
 
 use super::{markdown::Spot, state::Editor};
 use crate::{
-    platform::{query::Query, route::Route},
-    t,
+    platform::{Query, Route},
     teach::levels::{Budgets, offered_verbs},
     widgets::Styled,
 };

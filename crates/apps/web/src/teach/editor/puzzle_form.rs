@@ -16,7 +16,6 @@ use super::{
     state::Editor,
     words::{action_words, goal_words, verb_name},
 };
-use crate::t;
 
 /// The moves that every puzzle can allow. The first three are about a message.
 const VERBS: [&str; 14] = [

@@ -10,7 +10,7 @@ use super::{
     state::Editor,
     words::fix_words,
 };
-use crate::{t, widgets::draw_icon};
+use crate::widgets::draw_icon;
 
 /// The format's limits.
 const ANSWERS: std::ops::RangeInclusive<usize> = 2..=8;

@@ -13,7 +13,6 @@ use super::{draft::Draft, markdown::Spot, state::Editor, words::action_words};
 use crate::{
     files::use_glossary,
     platform::{Loaded, use_task},
-    t,
     teach::{Tools, check_steps},
     widgets::draw_icon,
 };

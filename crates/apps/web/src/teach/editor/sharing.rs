@@ -9,7 +9,6 @@ use super::{fields::TextField, level::NewLevel, start::go_to};
 use crate::{
     files::{LessonFiles, LessonOrigin},
     platform::{use_task, use_translation},
-    t,
     widgets::{alert, link_field, when_loaded},
 };
 

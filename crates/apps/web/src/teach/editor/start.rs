@@ -17,8 +17,7 @@ use super::{
 };
 use crate::{
     files::{LessonFiles, delete_draft, draft_ids, load_draft, save_draft},
-    platform::{browser::save_text, on_demand::Task, query::Query, route::Route, site, use_task, use_translation},
-    t,
+    platform::{Query, Route, browser::save_text, on_demand::Task, site, use_task, use_translation},
     teach::{Tools, download_button, with_code},
     widgets::{CopyField, Modal, alert, draw_icon, when_loaded},
 };
@@ -155,7 +154,7 @@ pub struct DraftListProps {
 pub fn DraftList(props: &DraftListProps) -> Html {
     let (languages, redraw) = (use_translation().languages, use_force_update());
     let (language, all, original) = (languages.spoken.code.clone(), languages.all.to_vec(), props.original.clone());
-    let edition = crate::platform::query::use_query().edition;
+    let edition = crate::platform::use_query().edition;
     // The list of languages can arrive after the first render.
     let copy = use_task(all.clone(), async move {
         let Some(id) = original else { return Ok(None) };

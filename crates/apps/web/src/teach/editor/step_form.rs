@@ -17,7 +17,7 @@ use super::{
     state::Editor,
     words::kind_name,
 };
-use crate::{platform::route::Route, t};
+use crate::platform::Route;
 
 /// The kinds of steps that can be made from a run.
 const KINDS: [&str; 8] = ["fix", "quiz", "predict", "reach", "turn", "do", "watch", "hunt"];

@@ -10,12 +10,11 @@ use quorum_protocol_list::listing;
 use quorum_scene::{
     Scenario,
     i18n::{known, name, say, with_names},
+    stage_words::with_node_names,
 };
 use serde_json::{Value, json};
 
 use super::{draft::Draft, markdown::Spot};
-use crate::t;
-use quorum_scene::stage_words::with_node_names;
 
 pub fn kind_name(kind: &str) -> String {
     say(&Text::new(format!("editor-kind-{}", if kind == "break" { "reach" } else { kind })))

@@ -3,7 +3,7 @@
 use quorum_scene::{Assignment, Import, Roster, i18n::say};
 use yew::{Callback, Html, html};
 
-use crate::{platform::field_value, t};
+use crate::platform::field_value;
 
 /// Chooses the column in Canvas's gradebook. `on_choose` gets its title, or an empty text for none.
 pub fn assignment_field(roster: &Roster, chosen: Option<&Assignment>, on_choose: &Callback<String>) -> Html {

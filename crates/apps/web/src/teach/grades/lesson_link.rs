@@ -5,7 +5,6 @@ use yew::{Callback, Html, Properties, component, html, use_state_eq};
 use crate::{
     files::{LessonFiles, LessonOrigin},
     platform::{use_task, use_translation},
-    t,
     teach::editor::TextField,
     widgets::when_loaded,
 };

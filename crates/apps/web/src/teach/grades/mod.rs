@@ -18,7 +18,6 @@ use yew::{Callback, Html, Properties, component, html, use_state};
 use crate::{
     files::{LessonFiles, LessonOrigin, OpenedFiles},
     platform::{Loaded, set_state, use_task, use_title, use_translation},
-    t,
     teach::{Tools, download_button, with_code},
     widgets::{FilePicker, Header, when_loaded},
 };

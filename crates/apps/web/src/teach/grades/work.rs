@@ -5,8 +5,7 @@ use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
     files::LessonFiles,
-    platform::{pack, route::Route, use_task, use_translation},
-    t,
+    platform::{Route, pack, use_task, use_translation},
     widgets::{Modal, draw_code, when_loaded},
 };
 

@@ -4,7 +4,7 @@ use quorum_board::{Screen, format::Verbs};
 use yew::{Callback, Event, Html, html};
 
 use super::verb_words;
-use crate::{platform::field_value, t};
+use crate::platform::field_value;
 
 /// The most that a budget can be set to.
 const BUDGET_MAX: u8 = 9;

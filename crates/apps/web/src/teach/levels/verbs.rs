@@ -5,8 +5,6 @@ use quorum_kernel::{NodeId, Text};
 use quorum_lesson::BoardRun;
 use quorum_scene::i18n::{name, say};
 
-use crate::t;
-
 /// The verbs to choose from: the general ones, the game's verbs for people, and those that the run has already.
 pub fn offered_verbs<'a>(game: &'a Game, run: &'a BoardRun) -> Vec<&'a str> {
     let in_game = || game.steps.iter().filter_map(|step| step.level()).flat_map(|level| level.verbs.keys());

@@ -19,11 +19,7 @@ use super::drain::{Drain, Period};
 use crate::{
     board::shelf::{Shelf, Thing},
     files::own_picture,
-    t,
-    timed::run::{
-        controls::{is_hidden, node_of, task_of},
-        field_text,
-    },
+    timed::run::{field_text, is_hidden, node_of, task_of},
 };
 
 /// How much of a learner's field is shown.

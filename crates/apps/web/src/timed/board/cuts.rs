@@ -6,11 +6,7 @@ use yew::{Html, classes, html};
 
 use super::{props::Repair, rows::Rows};
 use crate::{
-    t,
-    timed::run::{
-        controls::{is_isolated, picture},
-        is_cut, link_label,
-    },
+    timed::run::{is_cut, is_isolated, link_label, picture},
     widgets::{draw_icon, on_single_click},
 };
 

@@ -2,10 +2,7 @@
 
 use yew::{Html, Properties, component, html, use_context, use_node_ref};
 
-use crate::{
-    t,
-    timed::run::{Painters, playback::Frames, set, use_painters, write},
-};
+use crate::timed::run::{Frames, Painters, set, use_painters, write};
 
 /// The times at which a bar is full and empty, in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]

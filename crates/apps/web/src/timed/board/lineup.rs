@@ -11,8 +11,7 @@ use crate::{
         art::Expression,
         seat::{Fault, Seat},
     },
-    t,
-    timed::run::controls::node_of,
+    timed::run::node_of,
 };
 
 /// A node's class, and the words below its name.

@@ -14,12 +14,7 @@ use super::{
 use crate::{
     board::envelope::Envelope,
     files::own_picture,
-    t,
-    timed::run::{
-        controls::{MESSAGE_VERBS, can_move_letters, is_isolated, is_routine, node_of},
-        is_cut,
-        selection::Selection,
-    },
+    timed::run::{MESSAGE_VERBS, Selection, can_move_letters, is_cut, is_isolated, is_routine, node_of},
     widgets::{draw_icon, draw_picture, on_single_click},
 };
 

@@ -20,7 +20,6 @@ use self::{cuts::Cuts, mail::Mail, rows::Rows, seats::Seats};
 use crate::{
     board::{envelope, motion::use_motion},
     platform::{focus, use_size},
-    t,
 };
 
 pub use self::{

@@ -7,7 +7,7 @@ use quorum_lesson::Stake;
 use quorum_scene::{Scene, StakeContent, StakeView};
 use yew::{Callback, Html, Properties, html};
 
-use crate::{t, timed::run::selection::Selection};
+use crate::timed::run::Selection;
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct FloorProps {

@@ -6,7 +6,7 @@ use quorum_kernel::{
 };
 use quorum_scene::{LinkView, Scene};
 
-use crate::timed::run::{controls::picture, is_cut};
+use crate::timed::run::{is_cut, picture};
 
 /// A phone has no room for more nodes in a row.
 const ROW_MAX: usize = 5;

@@ -24,11 +24,7 @@ use crate::{
     },
     files::stake_name,
     platform::Point,
-    t,
-    timed::run::{
-        controls::{node_of, task_of},
-        field_text,
-    },
+    timed::run::{field_text, node_of, task_of},
     widgets::draw_icon,
 };
 

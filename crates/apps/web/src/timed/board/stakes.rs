@@ -8,8 +8,7 @@ use yew::{Html, classes, html};
 
 use crate::{
     files::{own_picture, stake_name},
-    t,
-    timed::run::controls::broken_property,
+    timed::run::broken_property,
     widgets::draw_picture,
 };
 

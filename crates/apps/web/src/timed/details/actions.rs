@@ -8,7 +8,6 @@ use yew::{Callback, Html, component, html, use_node_ref, use_state_eq};
 use super::events::{filter_field, tab_index};
 use crate::{
     platform::{arrow_keys, edit_state, set_state},
-    t,
     timed::run::{RunProps, Session},
     widgets::draw_event,
 };

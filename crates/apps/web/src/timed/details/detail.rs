@@ -14,7 +14,7 @@ use crate::{
     platform::on_demand::on_demand,
     timed::{
         details::views::Axis,
-        run::{Session, controls::picture_of, selection::Variant, state::AppAction},
+        run::{AppAction, Session, Variant, picture_of},
         search::SearchDialog,
         setup::SetupPanel,
         widgets::{help_dialog, keys_dialog},

@@ -7,13 +7,8 @@ use yew::{Callback, Html, Properties, UseStateHandle, component, html, use_effec
 
 use crate::{
     platform::{arrow_keys, field_value, set_state, use_stable},
-    t,
     timed::{
-        run::{
-            RunProps, Session,
-            controls::{allowed_actions_text, allows},
-            state::Motion,
-        },
+        run::{Motion, RunProps, Session, allowed_actions_text, allows},
         widgets::{draw_headline, headline},
     },
     widgets::{draw_event, draw_icon},

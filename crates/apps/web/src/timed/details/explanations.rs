@@ -7,7 +7,6 @@ use yew::{Callback, Html, NodeRef, classes, component, html, use_effect_with, us
 use super::events::{by_hand, seconds, tab_index};
 use crate::{
     platform::arrow_keys,
-    t,
     timed::{
         run::{RunProps, Session},
         widgets::draw_headline,

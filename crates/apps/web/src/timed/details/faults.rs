@@ -4,8 +4,7 @@ use quorum_scene::{LinkView, NodeStatus, NodeView, Scene};
 use yew::{Callback, Html, html};
 
 use crate::{
-    t,
-    timed::run::controls::{allows, is_isolated},
+    timed::run::{allows, is_isolated},
     widgets::draw_icon,
 };
 

@@ -7,8 +7,7 @@ use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 
 use super::tree::state_tree;
 use crate::{
-    t,
-    timed::run::controls::{allowed_actions_text, allows, node_of},
+    timed::run::{allowed_actions_text, allows, node_of},
     widgets::{draw_icon, role_icon, tone_class},
 };
 

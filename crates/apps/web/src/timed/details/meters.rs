@@ -3,8 +3,6 @@
 use quorum_scene::{CallCost, Meters, i18n::say};
 use yew::{Html, html};
 
-use crate::t;
-
 /// Longer times are shown in seconds.
 const LONG_US: u64 = 10_000_000;
 

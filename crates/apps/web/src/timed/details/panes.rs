@@ -9,16 +9,10 @@ use super::{
     events::Events, explanations::Explanations, faults::fault_list, inspector::inspector, meters::meter_row,
     properties::property_list, rules::Rules,
 };
-use crate::{
-    t,
-    timed::{
-        run::{
-            Deferred, Session,
-            state::{AppAction, Dialog},
-        },
-        search::search_status,
-        widgets::action_button,
-    },
+use crate::timed::{
+    run::{AppAction, Deferred, Dialog, Session},
+    search::search_status,
+    widgets::action_button,
 };
 
 pub fn deferred(session: &Session, scene: &Rc<Scene>, draw: fn(&Session, &Rc<Scene>) -> Html) -> Html {

@@ -10,9 +10,8 @@ use crate::{
         Loaded,
         site::{self, Film},
     },
-    t,
-    timed::run::{Session, controls::is_routine, playback::Clip},
-    widgets::{draw_icon, runs::file_name},
+    timed::run::{Clip, Session, is_routine},
+    widgets::{draw_icon, file_name},
 };
 
 /// An animation shows at most this many events, and only looks for them among the last ones.

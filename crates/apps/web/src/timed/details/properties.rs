@@ -3,7 +3,7 @@
 use quorum_scene::{PropertyMode, PropertyView, i18n::say};
 use yew::{Callback, Html, html};
 
-use crate::{t, timed::search::mode_name, widgets::draw_icon};
+use crate::{timed::search::mode_name, widgets::draw_icon};
 
 /// Draws the properties at the cursor. False ones show their details, and the others can be expanded.
 pub fn property_list(properties: &[PropertyView], on_why: &Callback<String>) -> Html {

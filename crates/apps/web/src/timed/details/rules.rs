@@ -7,9 +7,8 @@ use yew::{Callback, Html, classes, component, html, use_effect_with, use_node_re
 
 use crate::{
     platform::set_state,
-    t,
     timed::{
-        run::{RunProps, Session, controls::join_variants, field_list},
+        run::{RunProps, Session, field_list, join_variants},
         widgets::Source,
     },
     widgets::{ChapterLink, Modal, draw_icon},

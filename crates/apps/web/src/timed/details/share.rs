@@ -7,15 +7,9 @@ use yew::{Callback, Html, Properties, component, html};
 use super::pictures::PictureButtons;
 use crate::{
     files::LessonFiles,
-    platform::{browser::save_file, pack, route::Route, use_task},
-    t,
-    timed::run::{Session, playback::Clip},
-    widgets::{
-        link_field,
-        runs::export,
-        sandbox::{share_dialog, share_ways},
-        when_loaded,
-    },
+    platform::{Route, browser::save_file, pack, use_task},
+    timed::run::{Clip, Session},
+    widgets::{export, link_field, share_dialog, share_ways, when_loaded},
 };
 
 #[derive(Properties, PartialEq)]

@@ -6,13 +6,8 @@ use yew::{Callback, Html, NodeRef, Properties, component, html};
 
 use crate::{
     platform::chosen_index,
-    t,
     timed::{
-        run::{
-            Painters, RunProps, Session,
-            state::{REAL_TIME, SPEED_START, SPEEDS},
-            use_painters, write,
-        },
+        run::{Painters, REAL_TIME, RunProps, SPEED_START, SPEEDS, Session, use_painters, write},
         widgets::SeedButton,
     },
     widgets::draw_icon,

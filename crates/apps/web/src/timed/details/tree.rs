@@ -24,8 +24,8 @@ fn has_children(rows: &[Row], index: usize) -> bool {
 fn row(index: usize, row: &Row, has_children: bool) -> Html {
     let (class, description) = match row.change {
         Change::None => ("row", None),
-        Change::Step => ("row step", Some(crate::t!("changed-step"))),
-        Change::Since => ("row since", Some(crate::t!("changed-since"))),
+        Change::Step => ("row step", Some(t!("changed-step"))),
+        Change::Since => ("row since", Some(t!("changed-since"))),
     };
     let style = format!("--depth:{}", row.depth);
     html! {

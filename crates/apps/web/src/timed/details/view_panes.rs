@@ -14,7 +14,7 @@ use crate::{
             transport::Transport,
             views::{Axis, Lanes, SpaceTimeView, board, chart, ring_with_tables, view_panel, view_tabs},
         },
-        run::{Session, controls::picture_of},
+        run::{Session, picture_of},
     },
     widgets::Styled,
 };

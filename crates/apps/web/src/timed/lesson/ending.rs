@@ -7,8 +7,7 @@ use yew::{Callback, Html, NodeRef, html};
 use super::puzzles::medal_list;
 use crate::{
     lesson::{LessonsAfter, ProseRenderer},
-    platform::route::Route,
-    t,
+    platform::Route,
     widgets::{ChapterLink, draw_icon},
 };
 

@@ -8,7 +8,6 @@ use yew::{Callback, Html, Properties, component, html, use_state};
 
 use crate::{
     lesson::ProseRenderer,
-    t,
     timed::widgets::{Source, action_button},
     widgets::{Styled, draw_icon},
 };

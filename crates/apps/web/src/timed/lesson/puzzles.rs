@@ -6,8 +6,7 @@ use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
     files::LessonFiles,
-    platform::{query::Query, use_task},
-    t,
+    platform::{Query, use_task},
     widgets::{Medal, Modal, draw_medal, link_field, when_loaded},
 };
 

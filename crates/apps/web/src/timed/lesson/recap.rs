@@ -3,10 +3,7 @@
 use quorum_scene::{Command, PuzzleOutcome, PuzzleView, RecapEvent};
 use yew::{Html, classes, html};
 
-use crate::{
-    t,
-    timed::{run::Session, widgets::headline},
-};
+use crate::timed::{run::Session, widgets::headline};
 
 pub fn draw_recap(session: &Session, puzzle: &PuzzleView) -> Html {
     let step = |(number, RecapEvent { event, headline: sentences, is_move }): (usize, &RecapEvent)| {

@@ -4,10 +4,7 @@ use quorum_lesson::StepSearchResult;
 use quorum_scene::{BudgetView, LessonView, TaskView, i18n::say, search_job::allowed};
 use yew::{Callback, Html, html};
 
-use crate::{
-    t,
-    timed::{run::controls::allowed_actions_text, widgets::action_button},
-};
+use crate::timed::{run::allowed_actions_text, widgets::action_button};
 
 /// Says which actions the learner can use in this step, if not all.
 pub fn controls(lesson: &LessonView) -> Html {

@@ -4,7 +4,7 @@ use quorum_lesson::{Turn, TurnAnswer, TurnLine, prose::Question};
 use quorum_scene::{i18n::say, stage_words::with_node_names};
 use yew::{Html, html};
 
-use crate::{lesson::ProseRenderer, t, timed::run::field_list};
+use crate::{lesson::ProseRenderer, timed::run::field_list};
 
 fn line(TurnLine { words, fields }: &TurnLine) -> Html {
     html! {

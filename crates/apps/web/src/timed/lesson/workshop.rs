@@ -10,11 +10,7 @@ use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_n
 use crate::{
     files::{LessonFiles, Work},
     platform::site,
-    t,
-    timed::run::{
-        Session,
-        state::{AppAction, Pane},
-    },
+    timed::run::{AppAction, Pane, Session},
 };
 
 #[derive(Properties, PartialEq, Clone)]

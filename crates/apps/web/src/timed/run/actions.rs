@@ -6,8 +6,6 @@ use quorum_scene::{
     i18n::{name, say},
 };
 
-use crate::t;
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StageAction {
     /// The button's text.

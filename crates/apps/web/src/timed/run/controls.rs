@@ -13,7 +13,6 @@ use quorum_scene::{
 };
 
 use super::selection::Selection;
-use crate::t;
 
 pub const MESSAGE_VERBS: [&str; 4] = ["drop", "duplicate", "delay", "deliver"];
 

@@ -10,11 +10,7 @@ use quorum_kernel::Text;
 use quorum_protocol_list::{IDS, family_of};
 use quorum_scene::{Answer, Command, EngineRequest, Problem, RunSource, WorkerMessage};
 
-use crate::platform::{
-    browser,
-    engine::read,
-    worker::{Answers, Worker},
-};
+use crate::platform::{Answers, Worker, browser, engine::read};
 
 thread_local! {
     /// The program of the engine that was closed last. The next page often needs the same one.

@@ -13,11 +13,7 @@ use super::{
     controls::has_answer,
     state::{AppAction, Dialog, Tab, faster, slower},
 };
-use crate::platform::{
-    find, focus, intercept, intercept_as,
-    query::{Layout, use_query},
-    use_listeners, use_stable,
-};
+use crate::platform::{Layout, find, focus, intercept, intercept_as, use_listeners, use_query, use_stable};
 
 /// Listens for the shortcuts of a run.
 #[hook]

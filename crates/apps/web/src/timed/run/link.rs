@@ -3,8 +3,6 @@
 use quorum_kernel::NodeId;
 use quorum_scene::LinkView;
 
-use crate::t;
-
 /// Whether messages in this direction are lost.
 pub fn is_cut(links: &[LinkView], from: NodeId, to: NodeId) -> bool {
     links

@@ -7,7 +7,7 @@ use quorum_scene::search_job::{SearchJob, SearchProgress, SearchReply, SearchReq
 use wasm_bindgen::JsValue;
 use yew::{Reducible, UseReducerHandle, hook, use_effect_with, use_memo, use_reducer};
 
-use crate::platform::{engine, worker::Worker};
+use crate::platform::{Worker, engine};
 
 /// The state of the page's search.
 #[derive(Clone, Debug, Default, PartialEq)]

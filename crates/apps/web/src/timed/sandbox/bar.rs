@@ -8,24 +8,12 @@ use yew::{Callback, Html, Properties, component, html, use_state_eq};
 use super::{super::screen::details_button, warm_up::start_over};
 use crate::{
     lesson::{ScreenMenu, home_link, menu_item},
-    platform::{
-        pack,
-        query::{Layout, use_query},
-        route::Route,
-        site,
-    },
-    t,
+    platform::{Layout, Route, pack, site, use_query},
     timed::{
-        run::{
-            Session,
-            state::{AppAction, Dialog, Tab},
-        },
+        run::{AppAction, Dialog, Session, Tab},
         widgets::action_button,
     },
-    widgets::{
-        departed,
-        sandbox::{embedded_bar, run_tools, tool},
-    },
+    widgets::{departed, embedded_bar, run_tools, tool},
 };
 
 #[derive(Properties, PartialEq)]

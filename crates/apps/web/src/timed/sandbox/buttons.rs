@@ -9,9 +9,8 @@ use super::{
     view::{Sandbox, SandboxFrameProps},
 };
 use crate::{
-    platform::query::Layout,
-    t,
-    timed::run::{Session, playback::Clip},
+    platform::Layout,
+    timed::run::{Clip, Session},
     widgets::{draw_icon, on_single_click},
 };
 

@@ -11,16 +11,10 @@ use super::{
     view::{Opened, Sandbox, SandboxFrameProps},
 };
 use crate::{
-    platform::query::use_query,
-    t,
+    platform::use_query,
     timed::{
         board::{FloorProps, PlacedMove},
-        run::{
-            SearchState, Session,
-            controls::is_routine,
-            selection::Selection,
-            state::{AppState, Dialog},
-        },
+        run::{AppState, Dialog, SearchState, Selection, Session, is_routine},
         search::search_status,
         widgets::draw_dials,
     },

@@ -6,7 +6,7 @@ use yew::{hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
 
 use crate::{
     files::{Captions, RunKeeper},
-    timed::run::{Session, state::AppAction},
+    timed::run::{AppAction, Session},
 };
 
 /// Saves the run after each move and whenever time stops, while it `is_on`. Returns whether the browser has refused.

@@ -25,19 +25,9 @@ use super::{
 use crate::{
     files::Captions,
     lesson::WithCast,
-    platform::{
-        query::{Layout, Query, use_query},
-        set_state, use_stable, use_title,
-    },
-    t,
+    platform::{Layout, Query, set_state, use_query, use_stable, use_title},
     timed::{
-        run::{
-            Session,
-            playback::Clip,
-            selection::Variant,
-            state::{AppAction, Tab},
-            use_inspected_node, use_keys, use_session,
-        },
+        run::{AppAction, Clip, Session, Tab, Variant, use_inspected_node, use_keys, use_session},
         setup::default_scenario,
     },
     widgets::{Styled, draw_code, replaced_toast, toast},

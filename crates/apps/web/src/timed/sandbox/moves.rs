@@ -4,13 +4,7 @@ use quorum_kernel::{NodeId, inspect::Icon};
 use quorum_scene::{Fate, FlightView, LinkView, NodeStatus, NodeView, Scene};
 
 use super::super::screen::Place;
-use crate::{
-    t,
-    timed::run::{
-        controls::{in_hand, is_isolated, is_routine},
-        selection::Selection,
-    },
-};
+use crate::timed::run::{Selection, in_hand, is_isolated, is_routine};
 
 /// A move that takes one press.
 #[derive(Debug, PartialEq)]

@@ -11,12 +11,8 @@ use super::{
 };
 use crate::{
     platform::field_value,
-    t,
     timed::{
-        run::{
-            controls::{broken_property, lost_request, picture},
-            state::{AppAction, Motion},
-        },
+        run::{AppAction, Motion, broken_property, lost_request, picture},
         widgets::{StoryCaption, headline},
     },
 };

@@ -11,14 +11,8 @@ use super::{
 };
 use crate::{
     platform::{chosen_index, field_value, focus},
-    t,
     timed::{
-        run::{
-            StageAction,
-            controls::{in_hand, node_of, verb_label},
-            field_list, of_link,
-            selection::Selection,
-        },
+        run::{Selection, StageAction, field_list, in_hand, node_of, of_link, verb_label},
         widgets::action_button,
     },
 };

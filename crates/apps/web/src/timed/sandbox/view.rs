@@ -6,8 +6,8 @@ use quorum_scene::Scene;
 use yew::{Callback, Properties};
 
 use crate::{
-    platform::query::Layout,
-    timed::run::{Session, playback::Clip, state::AppAction},
+    platform::Layout,
+    timed::run::{AppAction, Clip, Session},
 };
 
 #[derive(Clone, Properties, PartialEq)]

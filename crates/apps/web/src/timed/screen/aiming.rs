@@ -10,7 +10,7 @@ use super::{
     player::Player,
     reading::Reading,
 };
-use crate::{t, widgets::on_single_click};
+use crate::widgets::on_single_click;
 
 /// The longest request that can be typed.
 const TYPED_CHARS_MAX: &str = "80";

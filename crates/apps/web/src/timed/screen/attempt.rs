@@ -7,8 +7,8 @@ use yew::{hook, use_effect_with, use_mut_ref};
 use super::LessonScreenProps;
 use crate::{
     files::attempt_prefix,
-    platform::{browser::tab_storage, query::use_query},
-    timed::run::controls::puzzle_of,
+    platform::{browser::tab_storage, use_query},
+    timed::run::puzzle_of,
 };
 
 /// Opens the kept attempt, if it belongs to the step at which the learner continues. From then on, this stores the attempt

@@ -13,15 +13,10 @@ use super::{
     script::{Heading, Next, Situation},
 };
 use crate::{
-    platform::query::Layout,
-    t,
+    platform::Layout,
     timed::{
         board::{PlacedMove, Repair},
-        run::{
-            Session,
-            controls::{is_free_play, is_real_time},
-            state::{SPEED_HURRIED, SPEED_START},
-        },
+        run::{SPEED_HURRIED, SPEED_START, Session, is_free_play, is_real_time},
         widgets::action_button,
     },
     widgets::{draw_icon, on_single_click},

@@ -5,13 +5,8 @@ use yew::{Callback, ContextProvider, Html, classes, html};
 
 use crate::{
     lesson::fallback_link,
-    platform::{query::Layout, route::Route},
-    t,
-    timed::run::{
-        Deferred, Session,
-        controls::is_real_time,
-        playback::{Frames, Turn},
-    },
+    platform::{Layout, Route},
+    timed::run::{Deferred, Frames, Session, Turn, is_real_time},
     widgets::{Styled, draw_icon},
 };
 

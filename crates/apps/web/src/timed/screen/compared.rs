@@ -12,14 +12,9 @@ use yew::{Callback, Html, Properties, classes, component, html, use_effect_with,
 use super::use_cards;
 use crate::{
     platform::set_state,
-    t,
     timed::{
         board::{Floor, FloorProps, PlacedMove, first_phrase},
-        run::{
-            Session,
-            controls::{broken_property, node_of},
-            use_session,
-        },
+        run::{Session, broken_property, node_of, use_session},
     },
 };
 

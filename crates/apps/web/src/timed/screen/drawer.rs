@@ -13,16 +13,11 @@ use super::super::details::Detail;
 use crate::{
     lesson::ProseRenderer,
     platform::{focus, focus_on},
-    t,
     timed::{
         board::has_own_drawing,
         details::views::use_axis,
         lesson::draw_recap,
-        run::{
-            Session,
-            controls::{has_answer, picture, puzzle_of},
-            state::{AppAction, Tab},
-        },
+        run::{AppAction, Session, Tab, has_answer, picture, puzzle_of},
     },
     widgets::{Styled, draw_icon},
 };

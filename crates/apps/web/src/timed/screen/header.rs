@@ -8,14 +8,10 @@ use super::chrome::details_button;
 use crate::{
     files::LessonFiles,
     lesson::{LessonBar, menu_item, menu_step},
-    platform::{
-        query::{Layout, use_query},
-        use_translation,
-    },
-    t,
+    platform::{Layout, use_query, use_translation},
     timed::{
         lesson::has_card,
-        run::{Session, state::Dialog},
+        run::{Dialog, Session},
     },
     widgets::draw_icon,
 };

@@ -43,19 +43,10 @@ use super::panels::dialog;
 use crate::{
     files::LessonFiles,
     lesson::{Definitions, NextEngine, ProseRenderer},
-    platform::{
-        focus_on,
-        query::{Layout, use_query},
-        set_state, use_translation,
-    },
+    platform::{Layout, focus_on, set_state, use_query, use_translation},
     timed::{
         lesson::{Ending, ProtocolCard, has_card},
-        run::{
-            Session,
-            controls::chooses_events,
-            state::{AppAction, Dialog, Tab},
-            use_command, use_inspected_node, use_keys,
-        },
+        run::{AppAction, Dialog, Session, Tab, chooses_events, use_command, use_inspected_node, use_keys},
     },
     widgets::toast,
 };

@@ -7,10 +7,8 @@ use quorum_scene::{BudgetView, FlightView, LessonView, LinkView, NodeView, Puzzl
 use crate::{
     files::button_name,
     platform::distinct,
-    t,
     timed::run::{
-        controls::{MESSAGE_VERBS, allows, budget_icon, chooses_events, is_free_play, verb_label},
-        crossing, of_link, words_on_node,
+        MESSAGE_VERBS, allows, budget_icon, chooses_events, crossing, is_free_play, of_link, verb_label, words_on_node,
     },
 };
 

@@ -11,10 +11,9 @@ use super::{
     script::{Heading, Situation},
 };
 use crate::{
-    t,
     timed::{
         lesson::{draw_search, score, turn},
-        run::{controls::chooses_events, field_list, selection::Selection},
+        run::{Selection, chooses_events, field_list},
         search::search_status,
         widgets::StoryCaption,
     },

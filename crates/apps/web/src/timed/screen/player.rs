@@ -19,9 +19,8 @@ use super::{
 };
 use crate::{
     lesson::ProseRenderer,
-    platform::{focus_on, query::Layout},
-    t,
-    timed::run::{SearchState, Session, controls::in_hand, selection::Selection},
+    platform::{Layout, focus_on},
+    timed::run::{SearchState, Selection, Session, in_hand},
 };
 
 #[derive(Properties, PartialEq)]

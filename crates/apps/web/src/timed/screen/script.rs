@@ -15,11 +15,9 @@ use quorum_scene::{
 
 use crate::{
     files::pressed_button,
-    platform::typography::without_chinese_gaps,
-    t,
+    platform::without_chinese_gaps,
     timed::run::{
-        controls::{can_move, can_move_letters, chooses_events, holds_letter_next, is_free_play, is_routine},
-        playback::is_plain_arrival,
+        can_move, can_move_letters, chooses_events, holds_letter_next, is_free_play, is_plain_arrival, is_routine,
     },
 };
 

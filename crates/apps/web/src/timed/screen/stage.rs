@@ -16,15 +16,10 @@ use yew::{
 use super::{super::details::Detail, compared::Compared};
 use crate::{
     platform::distinct,
-    t,
     timed::{
         board::{Floor, FloorProps, has_own_drawing, is_broken, letter_in_hand, lineup, picture_stage, shared_stakes},
         details::views::{has_names, ring_playground, simple_ring, use_axis, view_panel},
-        run::{
-            Session,
-            controls::{is_real_time, picture, picture_of},
-            use_moved_keys,
-        },
+        run::{Session, is_real_time, picture, picture_of, use_moved_keys},
         widgets::draw_trends,
     },
     widgets::Styled,

@@ -21,19 +21,10 @@ use super::{
     stage::{Stage, use_subjects},
 };
 use crate::{
-    platform::{
-        query::use_query,
-        typography::{columns, word_count},
-    },
-    t,
+    platform::{columns, use_query, word_count},
     timed::{
         board::FloorProps,
-        run::{
-            Session,
-            controls::{answer_nodes, is_free_play, puzzle_of, task_of},
-            selection::Selection,
-            state::Pane,
-        },
+        run::{Pane, Selection, Session, answer_nodes, is_free_play, puzzle_of, task_of},
         widgets::{StoryCaption, draw_dials},
     },
 };

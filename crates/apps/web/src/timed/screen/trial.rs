@@ -4,7 +4,6 @@ use quorum_lesson::prose::Block;
 use quorum_scene::{FixStatus, PropertyMode, TaskView};
 
 use super::script::{Heading, Next, Script, Situation, paragraph, sentences, task};
-use crate::t;
 
 impl Situation<'_> {
     pub fn trial(self, chosen: &str, status: FixStatus) -> Script {

@@ -10,7 +10,6 @@ use yew::{Callback, Html, InputEvent, html};
 
 use crate::{
     platform::{chosen_index, fetch_text, field_value},
-    t,
     teach::editor::fetch_predicates,
     timed::run::QuestionPart,
     widgets::draw_icon,

@@ -18,8 +18,7 @@ use super::conditions::Vocabulary;
 use crate::{
     files::allow_searches,
     platform::{Loaded, edit_state, field_value, set_state, use_task},
-    t,
-    timed::run::{Question, QuestionPart, Session, selection::Variant, state::AppAction},
+    timed::run::{AppAction, Question, QuestionPart, Session, Variant},
     widgets::{Modal, draw_icon},
 };
 

@@ -11,7 +11,6 @@ use yew::{Html, Properties, classes, component, html, use_effect_with, use_node_
 
 use crate::{
     platform::focus_on,
-    t,
     timed::{
         run::{SearchState, Session},
         widgets::action_button,

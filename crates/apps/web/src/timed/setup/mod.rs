@@ -17,8 +17,7 @@ use yew::{
 
 use crate::{
     platform::{edit_state, field_value, focus, set_state},
-    t,
-    timed::{run::selection::Variant, widgets::draw_seed},
+    timed::{run::Variant, widgets::draw_seed},
     widgets::draw_icon,
 };
 

@@ -5,7 +5,7 @@ use quorum_protocol_list::listing;
 use quorum_scene::i18n::say;
 use yew::{Callback, Event, Html, html};
 
-use crate::{platform::field_value, t, timed::run::controls::join_variants};
+use crate::{platform::field_value, timed::run::join_variants};
 
 /// One list for each chosen variant, and an empty one. Without `on_change`, they only show the choice.
 pub fn variant_choosers(

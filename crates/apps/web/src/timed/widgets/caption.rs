@@ -6,7 +6,7 @@ use quorum_kernel::Text;
 use quorum_scene::{Caption, Scene, i18n::say, stage_words::with_node_names};
 use yew::{Callback, Html, Properties, component, html, use_mut_ref};
 
-use crate::{files::pressed_button, t};
+use crate::files::pressed_button;
 
 /// The shortest wait that the caption mentions, in microseconds of virtual time.
 const WAIT_US_MIN: u64 = 40_000;
@@ -56,7 +56,7 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
     });
     html! {
         <div class="story" data-caption={event.to_string()}>
-            <p class="lead" style={format!("--length:{}", crate::platform::typography::columns(&lead))}>{ &lead }</p>
+            <p class="lead" style={format!("--length:{}", crate::platform::columns(&lead))}>{ &lead }</p>
             <p><span class="detail">{ for later.map(|later| html! { <span class="later">{ later }{ between }</span> }) }{ for detail }</span>{ for why }</p>
         </div>
     }

@@ -3,8 +3,7 @@
 use yew::{Callback, Html, html};
 
 use crate::{
-    platform::route::Route,
-    t,
+    platform::Route,
     widgets::{Modal, draw_icon},
 };
 

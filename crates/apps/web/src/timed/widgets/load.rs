@@ -6,7 +6,6 @@ use yew::{Callback, Event, Html, InputEvent, Properties, classes, component, htm
 
 use crate::{
     platform::{field_value, set_state},
-    t,
     widgets::tone_class,
 };
 

@@ -4,7 +4,7 @@ use web_sys::{HtmlInputElement, MouseEvent};
 use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_effect_with, use_node_ref, use_state_eq};
 
 use super::{Popover, use_popover};
-use crate::{platform::browser::select_text, t, widgets::draw_icon};
+use crate::{platform::browser::select_text, widgets::draw_icon};
 
 #[derive(Properties, PartialEq)]
 pub struct SeedButtonProps {

@@ -13,10 +13,7 @@ use quorum_scene::{
 use web_sys::Element;
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
-use crate::{
-    platform::{Loaded, fetch_text, site, use_task},
-    t,
-};
+use crate::platform::{Loaded, fetch_text, site, use_task};
 
 #[derive(Properties, PartialEq)]
 pub struct SourceProps {

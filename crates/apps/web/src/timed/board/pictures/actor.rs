@@ -9,10 +9,9 @@ use yew::{Html, classes, html};
 
 use crate::{
     board::seat::{Fault, Seat},
-    t,
     timed::{
         board::{FloorProps, PlacedMove},
-        run::{controls::node_of, is_cut, selection::Selection},
+        run::{Selection, is_cut, node_of},
     },
     widgets::{draw_icon, event_icon},
 };

@@ -3,8 +3,6 @@
 use quorum_kernel::inspect::Capacity;
 use yew::{Html, html};
 
-use crate::t;
-
 /// `most` is the number of servers that could run.
 pub fn draw(rounds: &[Capacity], most: usize) -> Html {
     let Some(&Capacity { load, ready, booting }) = rounds.last() else { return Html::default() };

@@ -10,7 +10,7 @@ use super::{
     actor::Cast,
     item::{card, color},
 };
-use crate::{t, widgets::draw_icon};
+use crate::widgets::draw_icon;
 
 /// The room for something that has no length, so that it doesn't cover the one before.
 const MOMENT_PERCENT: f64 = 20.0;

@@ -4,7 +4,7 @@ use quorum_kernel::inspect::{Flow, Job, Station};
 use yew::{Html, classes, html};
 
 use super::actor::Cast;
-use crate::{t, widgets::face};
+use crate::widgets::face;
 
 /// How long a request's dot takes to cross the stream, in milliseconds.
 const CROSSING_MS: f64 = 700.0;

@@ -9,7 +9,6 @@ use yew::{Html, classes, html};
 
 use crate::{
     files::own_picture,
-    t,
     widgets::{draw_icon, draw_picture, face},
 };
 

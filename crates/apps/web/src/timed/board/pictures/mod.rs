@@ -15,12 +15,7 @@ use yew::{Callback, Html, component, html, use_context};
 use self::actor::Cast;
 use super::FloorProps;
 use crate::{
-    timed::run::{
-        Deferred, Painters,
-        controls::{is_real_time, picture_of},
-        playback::{Frames, Turn},
-        use_painters,
-    },
+    timed::run::{Deferred, Frames, Painters, Turn, is_real_time, picture_of, use_painters},
     widgets::Styled,
 };
 

@@ -5,7 +5,6 @@ use quorum_scene::i18n::say;
 use yew::{Html, html};
 
 use super::actor::Cast;
-use crate::t;
 
 /// How many of a row's calls a screen reader lists. The row's status says how many there are.
 const SPOKEN_MAX: usize = 3;

@@ -14,7 +14,6 @@ use yew::{Callback, Html, NodeRef, Properties, component, html, use_effect_with,
 use super::views::{Axis, Scale, draw_axis};
 use crate::{
     platform::use_width,
-    t,
     timed::run::{Painters, use_painters},
     widgets::tone_class,
 };
@@ -218,7 +217,7 @@ fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
         let ends = era.to_us.map_or(f64::INFINITY, |to_us| scale.x(to_us as f64));
         let start = scale.x(era.from_us as f64);
         let description = i18n::say(&era.words);
-        let long = crate::platform::typography::columns(&description) as f64 * CHAR_PX;
+        let long = crate::platform::columns(&description) as f64 * CHAR_PX;
         // If an era began before the visible part, its name is at the left edge.
         let x = start.max(2.0);
         let other_row = era.to_us.is_some_and(|to_us| rows.row_at(to_us) != rows.row_at(era.from_us));

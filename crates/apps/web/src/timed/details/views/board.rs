@@ -5,8 +5,7 @@ use quorum_scene::{NodeStatus, Scene, i18n::say};
 use yew::{Html, html};
 
 use crate::{
-    t,
-    timed::run::controls::node_of,
+    timed::run::node_of,
     widgets::{draw_icon, role_icon, tone_class},
 };
 

@@ -3,7 +3,7 @@
 use quorum_scene::{Anchor, Ink, Plot, PlotRow, Shape, i18n::say};
 use yew::{Html, html};
 
-use crate::{t, widgets::tone_class};
+use crate::widgets::tone_class;
 
 /// The chart and its table. If there are no bars yet, a text explains why.
 pub fn chart(plot: &Plot) -> Html {

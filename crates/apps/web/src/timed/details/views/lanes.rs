@@ -13,8 +13,7 @@ use super::{
 };
 use crate::{
     platform::{Segment, point, use_width},
-    t,
-    timed::run::{Painters, state::Motion, use_painters},
+    timed::run::{Motion, Painters, use_painters},
     widgets::tone_class,
 };
 

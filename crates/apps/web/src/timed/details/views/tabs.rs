@@ -7,7 +7,6 @@ use yew::{Callback, Html, NodeRef, html};
 
 use crate::{
     platform::{find_all, focused_among},
-    t,
     widgets::draw_icon,
 };
 

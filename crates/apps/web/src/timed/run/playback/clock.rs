@@ -1,7 +1,7 @@
 //! The clock of the animation. Between two scenes, view time runs ahead of the cursor, up to the next event.
 //! In story mode, it pauses after each event until the reader has read its caption, and shortens long waits.
 
-use crate::timed::run::state::{REAL_TIME, SPEED_START};
+use crate::timed::run::{REAL_TIME, SPEED_START};
 
 /// What the page has to ask the engine for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,8 +7,8 @@ use quorum_scene::{
 
 use super::clock::Tempo;
 use crate::{
-    platform::typography::word_count,
-    timed::run::controls::{MESSAGE_VERBS, can_move, holds_letter_next, is_routine, lost_request, puzzle_of, task_of},
+    platform::word_count,
+    timed::run::{MESSAGE_VERBS, can_move, holds_letter_next, is_routine, lost_request, puzzle_of, task_of},
 };
 
 // All times are real milliseconds at the default speed.

@@ -16,10 +16,7 @@ use super::{
 };
 use crate::{
     platform::browser,
-    timed::run::{
-        engine::EngineClient,
-        state::{AppAction, AppState},
-    },
+    timed::run::{AppAction, AppState, engine::EngineClient},
 };
 
 /// Commands for the engine, which answers them one at a time and in order.

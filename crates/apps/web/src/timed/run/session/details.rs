@@ -5,10 +5,7 @@ use quorum_scene::{Command, Reply};
 use yew::hook;
 
 use super::{Session, use_command};
-use crate::timed::run::{
-    controls::has_answer,
-    state::{AppAction, Tab},
-};
+use crate::timed::run::{AppAction, Tab, has_answer};
 
 impl Session {
     /// Shows or hides the run's details. Hiding them also closes an open answer, which is part of them.

@@ -5,7 +5,7 @@ use quorum_scene::{Command, FixStatus, Reply, TaskView};
 use yew::{hook, use_effect_with};
 
 use super::Session;
-use crate::timed::run::controls::task_of;
+use crate::timed::run::task_of;
 
 impl Session {
     /// The ID of the lesson's open step.

@@ -8,7 +8,7 @@ use quorum_scene::{
 use yew::{hook, use_effect_with};
 
 use super::{Session, use_command};
-use crate::timed::run::{SearchState, controls::task_of, playback::Clip, state::AppAction};
+use crate::timed::run::{AppAction, Clip, SearchState, task_of};
 
 impl Session {
     /// Asks the engine for a search job, with [`Command::StepSearch`] or [`Command::DeclaredSearch`].

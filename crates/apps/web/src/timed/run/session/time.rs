@@ -5,11 +5,7 @@ use quorum_scene::Command;
 use super::Session;
 use crate::{
     platform::browser::matches_media,
-    timed::run::{
-        controls::is_real_time,
-        playback::Clip,
-        state::{AppAction, Pane},
-    },
+    timed::run::{AppAction, Clip, Pane, is_real_time},
 };
 
 /// How long one step forward is animated, in milliseconds. Same as `--t-step` in the style sheet.

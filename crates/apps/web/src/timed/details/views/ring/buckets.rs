@@ -8,7 +8,7 @@ use quorum_scene::Scene;
 use yew::{Callback, Html, classes, html};
 
 use super::places::color;
-use crate::{t, timed::run::controls::answer_nodes};
+use crate::timed::run::answer_nodes;
 
 /// The distance between the centers of two boxes.
 const WIDTH: usize = 64;

@@ -11,12 +11,9 @@ use quorum_scene::Scene;
 use yew::{Callback, Html, html};
 
 pub use self::{picture::has_names, playground::draw as ring_playground};
-use crate::{
-    t,
-    timed::{
-        board::{FloorProps, lineup},
-        run::selection::Selection,
-    },
+use crate::timed::{
+    board::{FloorProps, lineup},
+    run::Selection,
 };
 
 /// The ring, and a seat for each of its servers and for each node `with_moves`. The keys in `moved` are highlighted.

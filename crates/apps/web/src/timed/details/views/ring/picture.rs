@@ -11,7 +11,7 @@ use quorum_scene::{
 use yew::{Callback, Classes, Html, classes, html};
 
 use super::places::{Angle, angle, arc_len, color, nodes, point_at, share, span, wedge};
-use crate::{t, timed::run::controls::answer_nodes};
+use crate::timed::run::answer_nodes;
 
 /// With more points or keys than this, there's no room for their names. Points can do without them.
 const ITEMS_MAX: usize = 24;

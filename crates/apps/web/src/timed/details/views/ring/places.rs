@@ -7,8 +7,6 @@ use quorum_kernel::{
     inspect::{Ring, RingArc},
 };
 
-use crate::t;
-
 /// The number of positions on the ring, 2^32.
 const POSITIONS: f64 = 4_294_967_296.0;
 /// How many colors the styles define.

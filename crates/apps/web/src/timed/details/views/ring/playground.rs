@@ -9,7 +9,7 @@ use serde_json::json;
 use yew::{Html, html};
 
 use super::places::color;
-use crate::{platform::site, t, widgets::Styled};
+use crate::{platform::site, widgets::Styled};
 
 /// It starts with the run's servers, each at its first point. Nothing that the learner does there changes the run.
 pub fn draw(scene: &Scene, ring: &Ring, view: &str) -> Html {

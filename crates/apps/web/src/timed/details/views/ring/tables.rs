@@ -8,7 +8,7 @@ use quorum_scene::i18n::say;
 use yew::{Html, html};
 
 use super::places::{arc_len, color, hex, share};
-use crate::{t, widgets::tone_class};
+use crate::widgets::tone_class;
 
 /// The largest number of rows in a table. The picture shows everything.
 const ROWS_MAX: usize = 200;

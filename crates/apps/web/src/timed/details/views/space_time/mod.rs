@@ -32,13 +32,7 @@ use self::{
 };
 use crate::{
     platform::{browser, use_size, use_width},
-    t,
-    timed::run::{
-        Deferred, Painters, Session,
-        playback::{Frames, Turn},
-        state::Motion,
-        use_painters,
-    },
+    timed::run::{Deferred, Frames, Motion, Painters, Session, Turn, use_painters},
 };
 
 #[derive(Properties, PartialEq)]

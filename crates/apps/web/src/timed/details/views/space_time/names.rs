@@ -9,7 +9,6 @@ use yew::{Html, html};
 use super::paper::{Paper, Side};
 use crate::{
     platform::text_width,
-    t,
     widgets::{role_icon, tone_class},
 };
 

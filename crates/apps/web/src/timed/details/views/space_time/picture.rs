@@ -15,10 +15,9 @@ use super::{
 };
 use crate::{
     platform::{Point, Rect, Segment, point},
-    t,
     timed::{
         details::views::lines::Lines,
-        run::{Painters, state::Motion},
+        run::{Motion, Painters},
     },
     widgets::tone_class,
 };

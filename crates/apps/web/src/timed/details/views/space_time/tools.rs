@@ -6,7 +6,6 @@ use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
     platform::chosen_index,
-    t,
     timed::widgets::{Popover, use_popover},
     widgets::{draw_glyph, draw_icon},
 };
