@@ -5,8 +5,7 @@ use std::rc::Rc;
 use quorum_kernel::Text;
 use quorum_lesson::{Bundle, Curriculum, Lesson, edition_file, prose::Prose, student_copy};
 use quorum_scene::i18n::{ENGLISH, Language};
-use wasm_bindgen_futures::spawn_local;
-use yew::{hook, use_effect_with, use_mut_ref, use_state};
+use yew::{hook, use_mut_ref};
 
 use super::{drafts::load_draft, earlier_progress, load_progress, stored_name};
 use crate::platform::{
@@ -228,40 +227,24 @@ fn tab_key(lesson: &str) -> String {
 }
 
 /// Fetches the files of a lesson. If the language changes, the old text stays on the page until the new one has loaded,
-/// so that the run next to it isn't interrupted. The `wanted` edition or step says which edition to fetch.
+/// so that the run next to it isn't interrupted. The `wanted` edition or step says which edition to fetch. Another lesson
+/// needs another component.
 #[hook]
 pub fn use_lesson_files(id: &str, wanted: Query) -> Loaded<LessonFiles> {
     // Once it's chosen, the edition stays, whatever the learner does.
     let edition = use_mut_ref(|| wanted.edition.map(usize::from));
-    let files = use_state(|| Loaded::Loading);
-    // The last request, and whether the page already shows that lesson.
-    let last_request = use_mut_ref(|| (None, false));
-    let language = use_translation().languages.spoken;
-    let setter = files.setter();
-    use_effect_with((id.to_owned(), language), move |request| {
-        let (id, language) = request.clone();
-        let request = Some((id.clone(), language.code.clone()));
-        let (before, shown) = last_request.borrow().clone();
-        let stays = shown && before.is_some_and(|(before, _)| before == id);
-        last_request.replace((request.clone(), stays));
-        if !stays {
-            setter.set(Loaded::Loading);
+    let is_shown = use_mut_ref(|| false);
+    let (id, language) = (id.to_owned(), use_translation().languages.spoken);
+    use_refreshed((id.clone(), language.clone()), async move {
+        let mut fetched = LessonFiles::fetch(&id, &language).await;
+        if let Ok(current) = fetched {
+            let edition = *edition.borrow_mut().get_or_insert_with(|| current.edition_for(wanted.step.as_deref()));
+            fetched = current.in_edition(edition, &language).await;
         }
-        spawn_local(async move {
-            let mut fetched = LessonFiles::fetch(&id, &language).await;
-            if let Ok(current) = fetched {
-                let edition = *edition.borrow_mut().get_or_insert_with(|| current.edition_for(wanted.step.as_deref()));
-                fetched = current.in_edition(edition, &language).await;
-            }
-            let mut last_request = last_request.borrow_mut();
-            // If a translation can't be loaded, the open run has to stay.
-            if last_request.0 == request && (fetched.is_ok() || !last_request.1) {
-                last_request.1 = fetched.is_ok();
-                setter.set(fetched.map_or_else(Loaded::Failed, Loaded::Ready));
-            }
-        });
-    });
-    (*files).clone()
+        // If a translation can't be loaded, the open run has to stay.
+        *is_shown.borrow_mut() |= fetched.is_ok();
+        if fetched.is_err() && *is_shown.borrow() { std::future::pending().await } else { fetched }
+    })
 }
 
 /// Fetches the lessons that can come next: the one on the beginners' path, and then the one in the learner's track. It

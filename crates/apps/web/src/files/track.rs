@@ -2,7 +2,7 @@
 
 use quorum_lesson::TRACK_KEY;
 
-use crate::platform::browser::{storage, stored};
+use crate::platform::browser::{store, stored, unstore};
 
 /// The ID of the chosen track. The site may no longer have it.
 pub fn chosen_track() -> Option<String> {
@@ -12,6 +12,5 @@ pub fn chosen_track() -> Option<String> {
 /// Remembers a track, or that the learner wants all lessons.
 pub fn choose_track(id: Option<&str>) {
     // Without storage, the choice only lasts as long as the map is open.
-    let _forgotten = storage()
-        .map(|storage| id.map_or_else(|| storage.remove_item(TRACK_KEY), |id| storage.set_item(TRACK_KEY, id)));
+    id.map_or_else(|| unstore(TRACK_KEY), |id| _ = store(TRACK_KEY, id));
 }

@@ -11,7 +11,6 @@ use quorum_board::{
 };
 use quorum_kernel::Text;
 use quorum_lesson::{LessonFault, SavedProgress, StepWork};
-use quorum_scene::i18n;
 use yew::{Callback, hook, use_force_update, use_memo, use_state_eq};
 
 use super::program;
@@ -166,8 +165,10 @@ impl Connection {
             }
             on_failure.emit(());
         };
-        match program::start_worker(&connection.files.lesson.scenario.protocol, receive, fail) {
-            Ok(worker) => *connection.worker.borrow_mut() = Some(worker),
+        let load = |script: String| Worker::load(&script, program::read, receive, fail);
+        match program::script(&files.lesson.scenario.protocol).map(load) {
+            Ok(Some(worker)) => *connection.worker.borrow_mut() = Some(worker),
+            Ok(None) => connection.state.borrow_mut().problem = Some(Text::new("problem-engine")),
             Err(why) => connection.state.borrow_mut().problem = Some(why),
         }
         connection
@@ -203,10 +204,7 @@ impl Connection {
     fn receive(&self, reply: Reply) {
         self.waiting.set(self.waiting.get().saturating_sub(1));
         match reply {
-            Reply::Ready(english) => {
-                i18n::extend(&english);
-                self.open_game();
-            }
+            Reply::Ready(_) => self.open_game(),
             // The progress was deleted in another tab, and that work would bring it back.
             Reply::Screen(screen) if self.is_restoring.take() && !self.has_stored(&screen) => {
                 self.tab_entry().remove();

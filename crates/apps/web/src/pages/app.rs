@@ -1,7 +1,7 @@
 //! The root component. It shows the page for the current address, provides the reader's language, and opens files that
 //! are dropped anywhere.
 
-use quorum_scene::{Problem, Text};
+use quorum_scene::Text;
 use yew::{Callback, ContextProvider, Html, component, html, use_callback};
 
 use super::{
@@ -28,7 +28,7 @@ pub fn App() -> Html {
     let (route, query, renames) = use_route();
     let files = use_files(&route);
     let (languages, dispatch) = use_languages();
-    let problem = languages.problem.clone().map(|text| Problem { text });
+    let problem = languages.problem.clone();
     let dismissing = dispatch.clone();
     let dismiss = Callback::from(move |()| dismissing.dispatch(LanguageAction::Dismissed));
     let choose = use_callback(languages.all.clone(), move |code: String, all| choose(&code, all, &dispatch));
@@ -87,15 +87,16 @@ fn file_messages(files: &Files) -> Html {
         _ => String::new(),
     };
     let (problem, button) = match (*files.outcome).clone() {
-        Some(Outcome::Refused(text, None)) => (Some(Problem { text }), Html::default()),
+        Some(Outcome::Refused(text, None)) => (Some(text), Html::default()),
         Some(Outcome::Refused(text, Some(bundle))) => {
             let onclick = set_outcome.reform(move |_| Some(Outcome::Checking(bundle.clone())));
-            let button =
-                html! { <button class="btn small" data-action="check-refused" {onclick}>{ t!("check-all") }</button> };
-            (Some(Problem { text }), button)
+            (
+                Some(text),
+                html! { <button class="btn small" data-action="check-refused" {onclick}>{ t!("check-all") }</button> },
+            )
         }
         Some(Outcome::Unconfirmed(file, open)) => (
-            Some(Problem { text: Text::new("grades-confirm").with("file", file.as_str()) }),
+            Some(Text::new("grades-confirm").with("file", file.as_str())),
             html! { <button class="btn primary" data-action="use-lesson" onclick={open.reform(|_| ())}>{ t!("grades-use-lesson") }</button> },
         ),
         _ => (None, Html::default()),

@@ -2,6 +2,7 @@
 
 use std::{
     cell::{Cell, RefCell},
+    collections::VecDeque,
     rc::Rc,
 };
 
@@ -72,9 +73,9 @@ impl Worker {
     }
 }
 
-/// Waits for the messages of a worker that answers one request at a time.
+/// Waits for the messages of a worker that answers its requests in order.
 #[derive(Clone)]
-pub struct Answers<T>(Rc<RefCell<Option<oneshot::Sender<T>>>>);
+pub struct Answers<T>(Rc<RefCell<VecDeque<oneshot::Sender<T>>>>);
 
 impl<T: 'static> Answers<T> {
     pub fn new() -> Self {
@@ -84,11 +85,13 @@ impl<T: 'static> Answers<T> {
     /// Loads a program, and waits for its first message, which says that it's ready. `on_break` gets the reason if the
     /// program breaks after that.
     pub async fn load(&self, loader: &str, read: fn(JsValue) -> Option<T>, on_break: fn(&str)) -> Option<Worker> {
+        // An earlier worker may have left a request unanswered.
+        self.give_up();
         let (receiving, failing, is_ready) = (self.0.clone(), self.0.clone(), Rc::new(Cell::new(false)));
         let was_ready = is_ready.clone();
-        let receive = move |message| drop(receiving.take().map(|waiting| waiting.send(message)));
+        let receive = move |message| drop(receiving.borrow_mut().pop_front().map(|waiting| waiting.send(message)));
         let fail = move |why: &str| {
-            // Dropping the sender tells the caller that no answer will come.
+            // Dropping the senders tells the callers that no answer will come.
             failing.take();
             if was_ready.get() {
                 on_break(why);
@@ -103,12 +106,12 @@ impl<T: 'static> Answers<T> {
     /// `None` if the worker breaks, or after [`Answers::give_up`].
     pub async fn next(&self) -> Option<T> {
         let (sender, message) = oneshot::channel();
-        self.0.replace(Some(sender));
+        self.0.borrow_mut().push_back(sender);
         message.await.ok()
     }
 
     /// Returns whether an answer was still missing.
     pub fn give_up(&self) -> bool {
-        self.0.take().is_some()
+        !self.0.take().is_empty()
     }
 }

@@ -1,25 +1,25 @@
 //! Messages that stay until the reader dismisses them.
 
 use quorum_kernel::Text;
-use quorum_scene::{Problem, i18n::say};
+use quorum_scene::i18n::say;
 use yew::{Callback, Html, html};
 
 use super::draw_icon;
 
 /// Shows an error at the bottom of the stage, if there is one. The region is always there, so that screen readers
 /// announce new errors.
-pub fn toast(problem: Option<&Problem>, on_dismiss: &Callback<()>) -> Html {
+pub fn toast(problem: Option<&Text>, on_dismiss: &Callback<()>) -> Html {
     toast_with(problem, Html::default(), on_dismiss)
 }
 
 /// The same, with a button next to the error.
-pub fn toast_with(problem: Option<&Problem>, button: Html, on_dismiss: &Callback<()>) -> Html {
+pub fn toast_with(problem: Option<&Text>, button: Html, on_dismiss: &Callback<()>) -> Html {
     html! {
         <div class="toast-place" role="alert">
             if let Some(problem) = problem {
                 <div class="toast">
                     <span class="lost-ink">{ draw_icon("close") }</span>
-                    <p>{ say(&problem.text) }</p>
+                    <p>{ say(problem) }</p>
                     { button }
                     { dismiss_button(on_dismiss) }
                 </div>

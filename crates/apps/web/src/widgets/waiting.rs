@@ -1,6 +1,6 @@
 //! Waits for code that's downloaded on demand, and offers to try again if that fails.
 
-use quorum_scene::{Problem, Text, i18n::say};
+use quorum_scene::{Text, i18n::say};
 use yew::{Callback, Html, Properties, component, html, use_state};
 
 use crate::{
@@ -62,7 +62,7 @@ fn Waiting(WaitingProps { code, role }: &WaitingProps) -> Html {
             html! { <div class="page-toast delayed" data-loading="">{ success_toast(&Text::new("part-loading"), on_close) }</div> }
         }
         (Role::Dialog(on_close), Some(text)) => {
-            html! { <div class="page-toast">{ toast_with(Some(&Problem { text }), try_again, on_close) }</div> }
+            html! { <div class="page-toast">{ toast_with(Some(&text), try_again, on_close) }</div> }
         }
     })
 }

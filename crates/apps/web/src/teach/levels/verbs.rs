@@ -5,6 +5,8 @@ use quorum_kernel::{NodeId, Text};
 use quorum_lesson::BoardRun;
 use quorum_scene::i18n::{name, say};
 
+use crate::platform::distinct;
+
 /// The verbs to choose from: the general ones, the game's verbs for people, and those that the run has already.
 pub fn offered_verbs<'a>(game: &'a Game, run: &'a BoardRun) -> Vec<&'a str> {
     let in_game = || game.steps.iter().filter_map(|step| step.level()).flat_map(|level| level.verbs.keys());
@@ -14,13 +16,7 @@ pub fn offered_verbs<'a>(game: &'a Game, run: &'a BoardRun) -> Vec<&'a str> {
         |verb: &&String| verb.split(' ').nth(1).and_then(|it| it.parse().ok()).is_some_and(NodeId::is_client);
     let for_people = in_game().filter(names_person).filter(|verb| run.has_nodes_in(game, verb));
     let general = Verb::ALL.iter().map(|(_, word)| *word).filter(is_general);
-    let mut verbs = Vec::new();
-    for verb in general.chain(for_people.chain(&run.verbs).map(String::as_str)) {
-        if !verbs.contains(&verb) {
-            verbs.push(verb);
-        }
-    }
-    verbs
+    distinct(general.chain(for_people.chain(&run.verbs).map(String::as_str)))
 }
 
 /// A request has the words of its button, while the board shows that.

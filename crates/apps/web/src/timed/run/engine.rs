@@ -37,12 +37,6 @@ impl Drop for Workers {
     }
 }
 
-impl PartialEq for EngineClient {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
 impl EngineClient {
     /// Sends a command and returns the answer. Wait for the answer before you send the next command.
     pub async fn ask(&self, command: Command) -> Answer {

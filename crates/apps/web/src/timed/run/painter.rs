@@ -46,8 +46,8 @@ pub fn use_painters(painters: Painters) {
     let frames = use_context::<Frames>();
     use_effect(move || {
         let paint_all = move |now| painters.all.iter().for_each(|paint| paint(now));
-        let subscription = frames.map(|frames| frames.subscribe(paint_all));
-        move || drop(subscription)
+        let unsubscribe = frames.map(|frames| frames.subscribe(paint_all));
+        move || unsubscribe.into_iter().for_each(|unsubscribe| unsubscribe())
     });
 }
 

@@ -6,85 +6,75 @@ use quorum_scene::{LinkView, Scene};
 /// The labels of the actions that move a node to the other side of a partition. `None` if there is none.
 pub fn crossing(scene: &Scene, id: NodeId) -> Option<Vec<String>> {
     let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
-    let labels = Partition::of(&ids, &scene.links).crossing(id, &scene.links)?;
+    let labels = crossing_labels(&sides_of(&ids, &scene.links), id, &scene.links)?;
     let has_walls = !matches!(scene.arrangement, Arrangement::Ring(_) | Arrangement::Buckets(_));
     has_walls.then_some(labels)
 }
 
-/// The sides of a network partition. A cluster that isn't partitioned has one side.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Partition {
-    /// The nodes of each side, sorted. Clients that reach servers on several sides aren't on any side.
-    pub sides: Vec<Vec<NodeId>>,
+/// The sides of a network partition, each with its nodes in order. A cluster that isn't partitioned has one side.
+///
+/// Groups the servers that can still reach each other, and adds each client to the servers that it reaches. Clients that
+/// reach servers on several sides aren't on any side.
+fn sides_of(nodes: &[NodeId], links: &[LinkView]) -> Vec<Vec<NodeId>> {
+    let (mut clients, mut servers): (Vec<NodeId>, Vec<NodeId>) = nodes.iter().partition(|id| id.is_client());
+    // If there are only clients, they talk to each other as servers do.
+    if servers.is_empty() {
+        core::mem::swap(&mut clients, &mut servers);
+    }
+    if !links.iter().any(|link| link.cut_ab && link.cut_ba) {
+        return vec![nodes.to_vec()];
+    }
+    // A server that only talks to clients, while the others talk to each other, belongs to its clients' side.
+    let between_servers = || links.iter().filter(|link| !link.a.is_client() && !link.b.is_client());
+    if between_servers().next().is_some() {
+        servers.retain(|id| {
+            let has_peer = between_servers().any(|link| link.a == *id || link.b == *id);
+            clients.extend((!has_peer).then_some(*id));
+            has_peer
+        });
+    }
+    let mut sides: Vec<Vec<NodeId>> = servers.into_iter().map(|id| vec![id]).collect();
+    let open = || links.iter().filter(|link| !(link.cut_ab && link.cut_ba));
+    for link in open() {
+        let side = |id| sides.iter().position(|side| side.contains(&id));
+        if let (Some(one), Some(other)) = (side(link.a), side(link.b))
+            && one != other
+        {
+            let moved = sides.remove(one.max(other));
+            sides[one.min(other)].extend(moved);
+        }
+    }
+    for client in clients {
+        let reaches = |side: &Vec<NodeId>| {
+            let other_end = |link: &LinkView| if link.a == client { link.b } else { link.a };
+            open().any(|link| (link.a == client || link.b == client) && side.contains(&other_end(link)))
+        };
+        let mut reached = sides.iter().enumerate().filter(|(_, side)| reaches(side)).map(|(index, _)| index);
+        match (reached.next(), reached.next()) {
+            (Some(only), None) => sides[only].push(client),
+            (None, _) => sides.push(vec![client]),
+            (Some(_), Some(_)) => {}
+        }
+    }
+    sides.iter_mut().for_each(|side| side.compact_sort());
+    sides.compact_sort();
+    sides
 }
 
-impl Partition {
-    /// Groups the servers that can still reach each other, and adds each client to the servers that it reaches.
-    pub fn of(nodes: &[NodeId], links: &[LinkView]) -> Self {
-        let (mut clients, mut servers): (Vec<NodeId>, Vec<NodeId>) = nodes.iter().partition(|id| id.is_client());
-        // If there are only clients, they talk to each other as servers do.
-        if servers.is_empty() {
-            core::mem::swap(&mut clients, &mut servers);
-        }
-        if !links.iter().any(|link| link.cut_ab && link.cut_ba) {
-            return Self { sides: vec![nodes.to_vec()] };
-        }
-        // A server that only talks to clients, while the others talk to each other, belongs to its clients' side.
-        let between_servers = || links.iter().filter(|link| !link.a.is_client() && !link.b.is_client());
-        if between_servers().next().is_some() {
-            servers.retain(|id| {
-                let has_peer = between_servers().any(|link| link.a == *id || link.b == *id);
-                clients.extend((!has_peer).then_some(*id));
-                has_peer
-            });
-        }
-        let mut sides: Vec<Vec<NodeId>> = servers.into_iter().map(|id| vec![id]).collect();
-        let open = || links.iter().filter(|link| !(link.cut_ab && link.cut_ba));
-        for link in open() {
-            let side = |id| sides.iter().position(|side| side.contains(&id));
-            if let (Some(one), Some(other)) = (side(link.a), side(link.b))
-                && one != other
-            {
-                let moved = sides.remove(one.max(other));
-                sides[one.min(other)].extend(moved);
-            }
-        }
-        for client in clients {
-            let reaches = |side: &Vec<NodeId>| {
-                let other_end = |link: &LinkView| if link.a == client { link.b } else { link.a };
-                open().any(|link| (link.a == client || link.b == client) && side.contains(&other_end(link)))
-            };
-            let mut reached = sides.iter().enumerate().filter(|(_, side)| reaches(side)).map(|(index, _)| index);
-            match (reached.next(), reached.next()) {
-                (Some(only), None) => sides[only].push(client),
-                (None, _) => sides.push(vec![client]),
-                (Some(_), Some(_)) => {}
-            }
-        }
-        sides.iter_mut().for_each(|side| side.compact_sort());
-        sides.compact_sort();
-        Self { sides }
-    }
-
-    /// The index of a node's side. `None` for clients that reach several sides.
-    pub fn side_of(&self, id: NodeId) -> Option<usize> {
-        self.sides.iter().position(|side| side.contains(&id))
-    }
-
-    /// The labels of the actions that move a node to the other side. `None` unless there are exactly two sides.
-    pub fn crossing(&self, id: NodeId, links: &[LinkView]) -> Option<Vec<String>> {
-        let own = self.side_of(id).filter(|_| self.sides.len() == 2)?;
-        let label = |link: &LinkView| {
-            let (_, other) = [(link.a, link.b), (link.b, link.a)].into_iter().find(|(end, _)| *end == id)?;
-            let verb = match self.side_of(other)? == own {
-                true if link.cut_ab && link.cut_ba => return None,
-                true => "cut",
-                false => "heal",
-            };
-            Some(format!("{verb} {}|{}", link.a, link.b))
+/// The labels of the actions that move a node to the other side. `None` unless there are exactly two sides.
+fn crossing_labels(sides: &[Vec<NodeId>], id: NodeId, links: &[LinkView]) -> Option<Vec<String>> {
+    let side_of = |id| sides.iter().position(|side| side.contains(&id));
+    let own = side_of(id).filter(|_| sides.len() == 2)?;
+    let label = |link: &LinkView| {
+        let (_, other) = [(link.a, link.b), (link.b, link.a)].into_iter().find(|(end, _)| *end == id)?;
+        let verb = match side_of(other)? == own {
+            true if link.cut_ab && link.cut_ba => return None,
+            true => "cut",
+            false => "heal",
         };
-        Some(links.iter().filter_map(label).collect())
-    }
+        Some(format!("{verb} {}|{}", link.a, link.b))
+    };
+    Some(links.iter().filter_map(label).collect())
 }
 
 #[cfg(test)]
@@ -92,7 +82,7 @@ mod tests {
     use super::*;
 
     /// A cluster with five servers and a client. The links in `cuts`, such as `n1|n2`, are cut both ways.
-    fn cluster(cuts: &[&str]) -> (Partition, Vec<LinkView>) {
+    fn cluster(cuts: &[&str]) -> (Vec<Vec<NodeId>>, Vec<LinkView>) {
         let nodes: Vec<NodeId> = (1..=5).map(NodeId::server).chain([NodeId::client(1)]).collect();
         let pairs = nodes.iter().enumerate().flat_map(|(index, a)| nodes[index + 1..].iter().map(|b| (*a, *b)));
         let link = |(a, b): (NodeId, NodeId)| {
@@ -100,12 +90,12 @@ mod tests {
             LinkView { a, b, cut_ab: cut, cut_ba: cut }
         };
         let links: Vec<LinkView> = pairs.map(link).collect();
-        (Partition::of(&nodes, &links), links)
+        (sides_of(&nodes, &links), links)
     }
 
-    fn names(partition: &Partition) -> Vec<String> {
+    fn names(sides: &[Vec<NodeId>]) -> Vec<String> {
         let names = |side: &Vec<NodeId>| side.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
-        partition.sides.iter().map(names).collect()
+        sides.iter().map(names).collect()
     }
 
     fn partition(cuts: &[&str]) -> Vec<String> {
@@ -116,12 +106,12 @@ mod tests {
 
     #[test]
     fn crossing_only_changes_links_that_have_to_change() {
-        let (partition, links) = cluster(&[&THREE_AND_TWO[..], &["n1|n2"]].concat());
-        let labels = partition.crossing(NodeId::server(1), &links).expect("there are two sides");
+        let (sides, links) = cluster(&[&THREE_AND_TWO[..], &["n1|n2"]].concat());
+        let labels = crossing_labels(&sides, NodeId::server(1), &links).expect("there are two sides");
         assert_eq!(labels, ["cut n1|n3", "heal n1|n4", "heal n1|n5"]);
-        assert_eq!(partition.crossing(NodeId::client(1), &links), None, "it reaches both sides");
+        assert_eq!(crossing_labels(&sides, NodeId::client(1), &links), None, "it reaches both sides");
         let (whole, links) = cluster(&[]);
-        assert_eq!(whole.crossing(NodeId::server(1), &links), None);
+        assert_eq!(crossing_labels(&whole, NodeId::server(1), &links), None);
     }
 
     #[test]
@@ -144,7 +134,7 @@ mod tests {
             let (n5, (_, mut links)) = (NodeId::server(5), cluster(cuts));
             links.retain(|link| link.b != n5);
             let nodes: Vec<NodeId> = (1..=5).map(NodeId::server).chain([NodeId::client(1)]).collect();
-            names(&Partition::of(&nodes, &links))
+            names(&sides_of(&nodes, &links))
         };
         assert_eq!(sides(&[]), ["n1 n2 n3 n4 n5 c1"]);
         assert_eq!(sides(&["n1|n2", "n1|n3", "n1|n4", "n1|c1"]), ["n1", "n2 n3 n4 n5 c1"]);

@@ -116,7 +116,7 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
                 <>{ content }</>
                 if let Some((scene, tab)) = scene.clone().zip(tab) { <Drawer session={session.clone()} {scene} {tab} {setup} /> }
             </main>
-            { toast(state.problem.as_ref().filter(|_| scene.is_some()), &session.dispatching(AppAction::Dismiss)) }
+            { toast(state.problem.as_ref().filter(|_| scene.is_some()).map(|it| &it.text), &session.dispatching(AppAction::Dismiss)) }
             if state.replaced && state.problem.is_none() {
                 { replaced_toast(&session.callback(|session, ()| session.reopen()), &session.dispatching(AppAction::Replaced(false))) }
             }

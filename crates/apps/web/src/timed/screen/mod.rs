@@ -156,7 +156,7 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
                     <Drawer session={session.clone()} {scene} {tab} {card} story={story.borrow().clone()} />
                 }
             </@>
-            { toast(session.state.problem.as_ref().filter(|_| scene.is_some()), &session.dispatching(AppAction::Dismiss)) }
+            { toast(session.state.problem.as_ref().filter(|_| scene.is_some()).map(|it| &it.text), &session.dispatching(AppAction::Dismiss)) }
             // Somebody who only looks at the first step shouldn't pay for another engine.
             <>if layout == Layout::Normal && lesson.is_some_and(|lesson| lesson.step > 0) { <NextEngine id={files.id.clone()} /> }</>
             <Definitions terms={props.terms.clone()} />

@@ -28,10 +28,10 @@ pub fn search_status(session: &Session, scene: &Scene) -> Html {
             let figures = progress.as_ref().map(|progress| figures(job, progress, *spent_ms));
             (running_status(session, figures, *paused), if *paused { "paused" } else { "under-way" })
         }
-        SearchState::Ended { job, progress, spent_ms, end } => {
-            let result = ended(session, scene, job, progress, end);
-            (html! { <>{ result }{ figures(job, progress, *spent_ms) }</> }, state_name(end))
-        }
+        SearchState::Ended { job, progress, spent_ms, end } => (
+            html! { <>{ ended(session, scene, job, progress, end) }{ figures(job, progress, *spent_ms) }</> },
+            state_name(end),
+        ),
         SearchState::Failed(why) => (alert(why), "failed"),
     };
     let notes = search.notes.borrow();

@@ -50,21 +50,10 @@ impl PartialEq for Frames {
     }
 }
 
-/// Keeps a painter in the loop until it's dropped.
-pub struct Subscription {
-    frames: Frames,
-    painter: Painter,
-}
-
-impl Drop for Subscription {
-    fn drop(&mut self) {
-        self.frames.0.painters.borrow_mut().retain(|other| !Rc::ptr_eq(other, &self.painter));
-    }
-}
-
 impl Frames {
     /// Calls `paint` with the view time in virtual microseconds: now, and in every frame in which it has changed.
-    pub fn subscribe(&self, paint: impl Fn(f64) + 'static) -> Subscription {
+    /// Returns the function that ends this.
+    pub fn subscribe(self, paint: impl Fn(f64) + 'static) -> impl FnOnce() {
         paint(self.now());
         // Time stands still in many frames: during a story's rests, and while the clock waits for a scene.
         let painted_us = Cell::new(self.now());
@@ -74,7 +63,7 @@ impl Frames {
             }
         });
         self.0.painters.borrow_mut().push(painter.clone());
-        Subscription { frames: self.clone(), painter }
+        move || self.0.painters.borrow_mut().retain(|other| !Rc::ptr_eq(other, &painter))
     }
 
     /// View time in virtual microseconds.

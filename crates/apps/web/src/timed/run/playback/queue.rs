@@ -47,7 +47,7 @@ pub enum Recipient {
 
 impl PartialEq for CommandQueue {
     fn eq(&self, other: &Self) -> bool {
-        self.engine == other.engine
+        std::ptr::eq(self, other)
     }
 }
 
