@@ -1,8 +1,7 @@
 //! A game's keys. Arrows go from move to move. In a lecture, a remote's two buttons play the game forward and back.
 
 use quorum_board::{Press, Screen};
-use web_sys::KeyboardEvent;
-use yew::{Callback, hook};
+use yew::{Callback, KeyboardEvent, hook};
 
 use crate::{
     game::GameSession,

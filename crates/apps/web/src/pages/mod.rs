@@ -3,7 +3,6 @@
 mod app;
 mod catalog;
 mod editor;
-mod embedded_run;
 mod first_puzzle;
 mod glossary;
 mod home;

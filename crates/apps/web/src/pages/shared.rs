@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use yew::{Html, Properties, component, html};
 
-use super::{embedded_run::NamedRun, lesson::LessonPage, sandboxes::sandbox_page};
+use super::{lesson::LessonPage, sandboxes::sandbox_page};
 use crate::{
-    files::LessonFiles,
+    files::{LessonFiles, use_names},
     lesson::{WithCast, run_failed},
-    platform::{Layout, Loaded, Query, Route, unpack, use_query, use_task, use_title},
+    platform::{Layout, Loaded, Query, Route, unpack, use_query, use_task, use_title, use_translation},
     timed::{FigurePage, recorded_step},
     widgets::plain_page,
 };
@@ -26,7 +26,7 @@ pub struct SharedPageProps {
 /// Unpacks a shared run, and then opens it in its lesson or in the sandbox.
 #[component]
 pub fn SharedPage(props: &SharedPageProps) -> Html {
-    crate::platform::use_translation();
+    use_translation();
     let (run, layout) = (props.run.clone(), use_query().layout);
     let unpacked = use_task((), async move {
         let run = unpack(&run).await?;
@@ -48,4 +48,19 @@ pub fn SharedPage(props: &SharedPageProps) -> Html {
         },
         (Some(id), files, _) => html! { <LessonPage {id} {files} run={Some(run)} recorded_step={step} /> },
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct NamedRunProps {
+    files: LessonFiles,
+    run: Rc<str>,
+    step: Option<String>,
+}
+
+/// An embed of a run whose lesson came in a file or a link. It has that lesson's names and pictures, but not its text.
+#[component]
+fn NamedRun(NamedRunProps { files, run, step }: &NamedRunProps) -> Html {
+    use_translation();
+    use_names(files, step.clone());
+    sandbox_page("embed", None, Some(run.clone()))
 }

@@ -9,8 +9,7 @@ use yew::{Callback, Reducible, UseReducerDispatcher, hook, use_context, use_effe
 
 use super::{
     browser::{store, stored},
-    fetch::fetch_text,
-    site,
+    site::{self, fetch_text},
 };
 
 /// The storage key for the code of the language that the reader has chosen.

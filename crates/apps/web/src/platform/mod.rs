@@ -1,9 +1,8 @@
 //! What the page needs from the browser and the site: addresses, storage, downloads, workers, the language and the focus.
 
-mod after_layout;
 pub mod browser;
+mod callbacks;
 pub mod engine;
-mod fetch;
 pub mod files_worker;
 mod focus;
 mod forms;
@@ -17,7 +16,6 @@ mod query;
 mod route;
 pub mod site;
 mod size;
-mod stable;
 mod task;
 mod text;
 mod theme;
@@ -25,8 +23,7 @@ mod title;
 mod typography;
 mod worker;
 
-pub use after_layout::use_after_layout;
-pub use fetch::fetch_text;
+pub use callbacks::{use_after_layout, use_stable};
 pub use focus::{arrow_keys, find, find_all, focus, focus_on, focused_among, keep_focus};
 pub use forms::{chosen_index, edit_state, field_value, set_state};
 pub use geometry::{Point, Rect, Segment, point};
@@ -36,8 +33,8 @@ pub use lists::distinct;
 pub use packing::{pack, unpack};
 pub use query::{Layout, Query, use_query};
 pub use route::{Route, rename_page, use_route};
+pub use site::fetch_text;
 pub use size::{use_size, use_width};
-pub use stable::use_stable;
 pub use task::{Loaded, use_refreshed, use_task};
 pub use text::text_width;
 pub use theme::use_theme;

@@ -1,7 +1,9 @@
 //! The site that the page belongs to: its address, its files, and its copy for offline use. See `site.js`.
 
 use js_sys::{Function, Promise};
-use wasm_bindgen::{JsValue, prelude::wasm_bindgen};
+use quorum_kernel::Text;
+use wasm_bindgen::{JsCast, JsValue, prelude::wasm_bindgen};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{Event, Node, Worker};
 
 #[wasm_bindgen(module = "/src/platform/site.js")]
@@ -14,7 +16,7 @@ extern "C" {
     pub fn has_page(path: &str) -> bool;
     /// Whether the build wrote the lessons' summaries in this language.
     pub fn has_summaries(language: &str) -> bool;
-    pub fn fetch_file(path: &str) -> Promise;
+    fn fetch_file(path: &str) -> Promise;
     pub fn is_in_development() -> bool;
     #[wasm_bindgen(catch)]
     pub fn start_worker(script: &str) -> Result<Worker, JsValue>;
@@ -82,4 +84,20 @@ pub fn chapters(language: &str) -> String {
 /// Whether the reader sees a built page's text, while the live page is drawn out of sight.
 pub fn shows_static_text() -> bool {
     gloo::utils::document().get_element_by_id("static").is_some()
+}
+
+/// Fetches a text file. The path is relative to the start page.
+///
+/// # Errors
+/// If the file can't be fetched.
+pub async fn fetch_text(path: &str) -> Result<String, Text> {
+    let failed = |_: JsValue| Text::new("fetch-failed").with("file", path);
+    let response = JsFuture::from(fetch_file(path)).await.map_err(failed)?;
+    let response: web_sys::Response = response.dyn_into().map_err(failed)?;
+    if !response.ok() {
+        return Err(Text::new("fetch-missing").with("file", path).with("status", u32::from(response.status())));
+    }
+    let bytes = JsFuture::from(response.array_buffer().map_err(failed)?).await.map_err(failed)?;
+    let text = crate::platform::browser::utf8_text(&js_sys::Uint8Array::new(&bytes).to_vec());
+    text.map_err(|why| Text::new("grades-unreadable").with("file", path).with("why", why))
 }

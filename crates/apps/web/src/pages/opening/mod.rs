@@ -12,8 +12,9 @@ use quorum_kernel::Text;
 use quorum_scene::RECORDING_BYTES_MAX;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::DragEvent;
-use yew::{Callback, UseStateHandle, hook, use_callback, use_effect_with, use_mut_ref, use_state, use_state_eq};
+use yew::{
+    Callback, DragEvent, UseStateHandle, hook, use_callback, use_effect_with, use_mut_ref, use_state, use_state_eq,
+};
 
 pub use self::state::Outcome;
 use self::{

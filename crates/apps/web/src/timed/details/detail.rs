@@ -5,9 +5,8 @@ use yew::{Callback, Html, html};
 
 use super::{
     actions::Actions,
-    panes::{deferred, events_pane, rules_pane, state_pane},
+    panes::{deferred, events_pane, open_view, rules_pane, state_pane, timeline_pane},
     share::Share,
-    view_panes::{open_view, timeline_pane},
 };
 use crate::{
     files::LessonFiles,

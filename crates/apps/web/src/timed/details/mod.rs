@@ -15,7 +15,6 @@ mod share;
 mod timeline;
 mod transport;
 mod tree;
-mod view_panes;
 pub mod views;
 
 pub use detail::Detail;

@@ -3,6 +3,13 @@
 use quorum_kernel::{CompactSort, NodeId, inspect::Arrangement};
 use quorum_scene::{LinkView, Scene};
 
+/// Whether messages in this direction are lost.
+pub fn is_cut(links: &[LinkView], from: NodeId, to: NodeId) -> bool {
+    links
+        .iter()
+        .any(|link| (from, to) == (link.a, link.b) && link.cut_ab || (to, from) == (link.a, link.b) && link.cut_ba)
+}
+
 /// The labels of the actions that move a node to the other side of a partition. `None` if there is none.
 pub fn crossing(scene: &Scene, id: NodeId) -> Option<Vec<String>> {
     let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();

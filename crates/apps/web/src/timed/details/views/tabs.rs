@@ -2,8 +2,7 @@
 
 use quorum_kernel::Text;
 use quorum_scene::{Scene, ViewTab, i18n::say};
-use web_sys::KeyboardEvent;
-use yew::{Callback, Html, NodeRef, html};
+use yew::{Callback, Html, KeyboardEvent, NodeRef, html};
 
 use crate::{
     platform::{find_all, focused_among},

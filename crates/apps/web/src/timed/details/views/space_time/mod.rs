@@ -5,7 +5,6 @@
 
 mod causality;
 mod controls;
-mod cuts;
 mod event_mark;
 mod labels;
 mod marks;

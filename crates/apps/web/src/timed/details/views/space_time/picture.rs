@@ -8,13 +8,12 @@ use yew::{Html, html};
 
 use super::{
     causality::{Relation, Relations},
-    cuts::draw_cuts,
     event_mark::{EventMark, glyph_of},
     labels::{CLOCK, Label, LabelRequest, Spot, place},
     paper::{AXIS, Paper, Side, at_x},
 };
 use crate::{
-    platform::{Point, Rect, Segment, point},
+    platform::{Point, Rect, Segment, distinct, point},
     timed::{
         details::views::lines::Lines,
         run::{Motion, Painters},
@@ -29,6 +28,8 @@ const CROWD_ABOVE: usize = 40;
 const TIMES_APART: f64 = 66.0;
 /// The smallest width of a folded wait that has a label.
 const FOLD_MIN: f64 = 70.0;
+/// How far a snapshot's cut stays vertical above and below a lane.
+const CUT_REACH: f64 = 14.0;
 
 /// Everything that decides what the diagram looks like.
 pub struct Picture<'a> {
@@ -413,6 +414,19 @@ fn message_label(message: &DiagramMessage, way: Segment) -> LabelRequest {
     let kind = name.split_once('#').map_or(name, |(kind, _)| kind);
     let words = message.tag.as_ref().map_or_else(|| kind.to_owned(), |tag| format!("{kind} {tag}"));
     LabelRequest { words, spot: Spot::Way(way), class: tone_class(message.look.tone) }
+}
+
+/// The cut of a snapshot: a line through the events at which the nodes recorded their states.
+fn draw_cuts(paper: &Paper<'_>, side: Side, branch: &DiagramBranch) -> Html {
+    let events = || branch.events.iter().filter_map(|event| Some((event.cut?, paper.place(side, branch, event))));
+    let line = |number: u32| {
+        let in_lane = |node| events().find(|(other, at)| *other == number && at.y == paper.y(side, node));
+        let points = paper.diagram.nodes.iter().copied().filter_map(in_lane);
+        let parts: String =
+            points.map(|(_, at)| format!("L{:.1} {:.1}v{}", at.x, at.y - CUT_REACH, 2.0 * CUT_REACH)).collect();
+        html! { <path class="snapshot-cut" data-cut={number.to_string()} d={format!("M{}", parts.trim_start_matches('L'))} /> }
+    };
+    html! { <g>{ for distinct(events().map(|(number, _)| number)).into_iter().map(line) }</g> }
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
-//! The words on the buttons of the moves on a node or a link.
+//! The words for nodes, links and messages: their moves, their cuts and their fields.
 
+use quorum_kernel::inspect::{Field, FieldValue};
 use quorum_lesson::{CLOCK_BACK_MS, controls::Control};
 use quorum_scene::{
     LinkView, NodeView,
@@ -45,4 +46,28 @@ pub fn of_link(link: &LinkView) -> Vec<StageAction> {
     };
     let heal = |Control { label, .. }| StageAction { words: t!("button-heal"), label };
     link.controls("cut").into_iter().map(cut).chain(link.controls("heal").into_iter().map(heal)).collect()
+}
+
+/// A link's description for screen readers.
+pub fn link_label(&LinkView { a, b, cut_ab, cut_ba }: &LinkView) -> String {
+    match (cut_ab, cut_ba) {
+        (false, false) => t!("stage-link", a = a, b = b),
+        (true, true) => t!("stage-link-cut", a = a, b = b),
+        (true, false) => t!("stage-link-cut-from", from = a, to = b),
+        (false, true) => t!("stage-link-cut-from", from = b, to = a),
+    }
+}
+
+/// A field's value on one line.
+pub fn field_text(field: &Field) -> String {
+    match &field.value {
+        FieldValue::One(value) => value.clone(),
+        FieldValue::Many(values) => format!("{{{}}}", values.join(", ")),
+        FieldValue::Fields(fields) => field_list(fields, " ", ", "),
+    }
+}
+
+/// The names and values of several fields on one line.
+pub fn field_list(fields: &[Field], after_name: &str, between: &str) -> String {
+    Vec::from_iter(fields.iter().map(|field| format!("{}{after_name}{}", field.name, field_text(field)))).join(between)
 }
