@@ -3,5 +3,7 @@
 pub mod art;
 pub mod envelope;
 pub mod motion;
-pub mod seat;
-pub mod shelf;
+mod seat;
+mod shelf;
+pub use seat::{Fault, Seat};
+pub use shelf::{Shelf, Thing};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorum_scene::Roster;
 
 use super::LessonFiles;
-use crate::platform::{Route, browser::GivenFile, files_worker::HandInFile};
+use crate::platform::{HandInFile, Route, browser::GivenFile};
 
 /// A roster, with its file's name.
 pub type RosterFile = (String, Rc<Roster>);

@@ -38,11 +38,11 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
         seed.iter().fold((**lesson).clone(), |lesson, seed| lesson.with_seed(*seed))
     });
     let files = &LessonFiles { lesson, ..shared.clone() };
-    let query = use_query();
+    let (query, is_practice) = (use_query(), *is_practice);
     let layout = query.layout;
     let turn = use_state_eq(|| 0_u32);
     let storing = match () {
-        () if *is_practice => Storing::Practice,
+        () if is_practice => Storing::Practice,
         () if layout.is_for_show() => Storing::Nothing,
         () => Storing::Everything,
     };
@@ -112,16 +112,8 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
     let href = files.route().href() + &files.query(None).within(&query).suffix();
     let has_work = session.terms.is_graded && !layout.is_for_show();
     let banner = &html! { <>{ banner.clone() }if has_work { <StorageRisk {href} /> }</> };
-    let bar = Bar {
-        files,
-        session: &session,
-        has_ended,
-        is_practice: *is_practice,
-        banner,
-        notices: &notices,
-        open: &open,
-        show: &show,
-    };
+    let bar =
+        Bar { files, session: &session, has_ended, is_practice, banner, notices: &notices, open: &open, show: &show };
     // The editor has a main part of its own.
     let main = if layout == Layout::Preview { "div" } else { "main" };
     html! {

@@ -11,7 +11,7 @@ use quorum_board::{
 };
 use quorum_kernel::Text;
 use quorum_lesson::{LessonFault, SavedProgress, StepWork};
-use yew::{Callback, hook, use_force_update, use_memo, use_state_eq};
+use yew::{Callback, UseForceUpdateHandle, hook, use_force_update, use_memo, use_state_eq};
 
 use super::program;
 use crate::{
@@ -102,14 +102,12 @@ pub fn use_game(
         // After a new start, the address must not lead back to where the learner was.
         let first = step.as_ref().filter(|_| *turns > 0 && !is_one_step).map(|_| files.steps()[0].to_owned());
         first.iter().for_each(|first| site::replace_linked_step(first));
-        let redraw = Callback::from(move |()| redraw.force_update());
-        Connection::open(files, work, first.or(step), storing, terms.is_graded, redraw)
+        Connection::open(files, work, first.or(step), storing, terms.is_graded, redraw.clone())
     });
     if connection.read_progress().is_err() {
         forget_in_tab(&files.stored_name());
         deletions.set(*deletions + 1);
     }
-    let redraw = use_force_update();
     let State { screen, progress, problem, notice } = connection.state.borrow().clone();
     let is_busy = connection.waiting.get() > 0;
     let press = use_memo(Rc::as_ptr(&*connection), |_| {
@@ -134,7 +132,7 @@ impl Connection {
         step: Option<String>,
         storing: Storing,
         is_graded: bool,
-        redraw: Callback<()>,
+        redraw: UseForceUpdateHandle,
     ) -> Rc<Self> {
         let connection = Rc::new(Self {
             files: files.clone(),
@@ -157,13 +155,13 @@ impl Connection {
         let on_failure = redraw.clone();
         let receive = move |reply| {
             receiver.upgrade().inspect(|connection| connection.receive(reply));
-            redraw.emit(());
+            redraw.force_update();
         };
         let fail = move |_: &str| {
             if let Some(connection) = failing.upgrade() {
                 connection.state.borrow_mut().problem = Some(Text::new("problem-engine"));
             }
-            on_failure.emit(());
+            on_failure.force_update();
         };
         let load = |script: String| Worker::load(&script, program::read, receive, fail);
         match program::script(&files.lesson.scenario.protocol).map(load) {

@@ -1,15 +1,13 @@
 //! The lessons, in the order of `lessons/index.json`. If one is broken, only its own card says so.
 
-use futures_channel::oneshot;
 use quorum_kernel::Text;
 use quorum_lesson::{Curriculum, Summary, is_id, summaries_file};
 use quorum_scene::i18n::Language;
-use wasm_bindgen_futures::spawn_local;
 use yew::hook;
 
 use crate::{
     files::{LessonFiles, fetch_curriculum},
-    platform::{Loaded, fetch_text, use_refreshed, use_translation},
+    platform::{Loaded, fetch_text, join_all, use_refreshed, use_translation},
 };
 
 /// A unit of the curriculum, with its lessons.
@@ -43,18 +41,11 @@ pub fn use_catalog() -> Catalog {
 async fn fetch_units(language: &Language) -> Result<(Curriculum, Vec<CatalogUnit>), Text> {
     let curriculum = fetch_curriculum().await?;
     let summaries = fetch_summaries(language).await.unwrap_or_default();
-    let known = |id: &str| summaries.iter().find(|summary| summary.id == id).cloned();
-    let start = |id: &str| start_download(id.to_owned(), language.clone(), known(id));
-    let downloads: Vec<_> = curriculum.lessons().map(start).collect();
-    let mut downloads = downloads.into_iter();
-    let mut units = Vec::new();
-    for unit in curriculum.units.clone() {
-        let mut lessons = Vec::new();
-        for (id, download) in unit.lessons.into_iter().zip(&mut downloads) {
-            lessons.push((id, download.await.expect("every download sends its result")));
-        }
-        units.push(CatalogUnit { id: unit.id, lessons });
-    }
+    let summary = |id: &str| summary(id.to_owned(), language, &summaries);
+    let mut loaded = join_all(curriculum.lessons().map(summary)).await.into_iter();
+    let mut unit =
+        |id: String, lessons: Vec<String>| CatalogUnit { id, lessons: lessons.into_iter().zip(&mut loaded).collect() };
+    let units = curriculum.units.iter().cloned().map(|it| unit(it.id, it.lessons)).collect();
     Ok((curriculum, units))
 }
 
@@ -65,18 +56,13 @@ async fn fetch_summaries(language: &Language) -> Option<Vec<Summary>> {
 }
 
 /// Only downloads the lesson if the site has no summary of it, or if an author has opened their own version in this tab.
-fn start_download(id: String, language: Language, known: Option<Summary>) -> oneshot::Receiver<Result<Summary, Text>> {
-    let (sender, receiver) = oneshot::channel();
-    spawn_local(async move {
-        let summary = match known {
-            Some(summary) if !LessonFiles::is_in_tab(&id) => Ok(summary),
-            _ if is_id(&id) => LessonFiles::fetch(&id, &language).await.map(|files| Summary {
-                in_english: files.in_english.is_some(),
-                ..Summary::of(&files.lesson, &files.prose)
-            }),
-            _ => Err(Text::new("index-no-id").with("id", id.as_str())),
-        };
-        let _unwanted = sender.send(summary);
-    });
-    receiver
+async fn summary(id: String, language: &Language, known: &[Summary]) -> Result<Summary, Text> {
+    match known.iter().find(|summary| summary.id == id) {
+        Some(summary) if !LessonFiles::is_in_tab(&id) => Ok(summary.clone()),
+        _ if is_id(&id) => {
+            let files = LessonFiles::fetch(&id, language).await?;
+            Ok(Summary { in_english: files.in_english.is_some(), ..Summary::of(&files.lesson, &files.prose) })
+        }
+        _ => Err(Text::new("index-no-id").with("id", id.as_str())),
+    }
 }

@@ -1,11 +1,19 @@
 //! Reads the fields of forms, and passes their changes on to a component's state.
 
-use web_sys::{Event, HtmlInputElement, HtmlSelectElement};
-use yew::{Callback, TargetCast, UseStateHandle};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, HtmlInputElement, HtmlSelectElement};
+use yew::{Callback, SubmitEvent, TargetCast, UseStateHandle};
 
 /// The value of the input, the text area or the list that an event is about. They all have the same property.
 pub fn field_value(event: impl TargetCast) -> String {
     event.target_unchecked_into::<HtmlInputElement>().value()
+}
+
+/// The text in the only input of a form that's submitted. The browser doesn't send the form.
+pub fn submitted_text(event: SubmitEvent) -> String {
+    event.prevent_default();
+    let input = event.target_unchecked_into::<Element>().query_selector("input").ok().flatten();
+    input.map(|input| input.unchecked_into::<HtmlInputElement>().value()).unwrap_or_default()
 }
 
 /// The index of the option that was chosen in a list.

@@ -3,7 +3,7 @@
 pub mod browser;
 mod callbacks;
 pub mod engine;
-pub mod files_worker;
+mod files_worker;
 mod focus;
 mod forms;
 mod geometry;
@@ -24,8 +24,9 @@ mod typography;
 mod worker;
 
 pub use callbacks::{use_after_layout, use_stable};
+pub use files_worker::{HandInFile, check_history, convert_encodings, find_hand_ins, read_roster};
 pub use focus::{arrow_keys, find, find_all, focus, focus_on, focused_among, keep_focus};
-pub use forms::{chosen_index, edit_state, field_value, set_state};
+pub use forms::{chosen_index, edit_state, field_value, set_state, submitted_text};
 pub use geometry::{Point, Rect, Segment, point};
 pub use language::{CurrentLanguage, LanguageAction, choose, use_languages, use_translation};
 pub use listeners::{intercept, intercept_as, use_listeners};
@@ -35,7 +36,7 @@ pub use query::{Layout, Query, use_query};
 pub use route::{Route, rename_page, use_route};
 pub use site::fetch_text;
 pub use size::{use_size, use_width};
-pub use task::{Loaded, use_refreshed, use_task};
+pub use task::{Loaded, join_all, use_refreshed, use_task};
 pub use text::text_width;
 pub use theme::use_theme;
 pub use title::use_title;

@@ -91,6 +91,19 @@ fn use_any_task(key: Key, task: Task<Result<Rc<dyn Any>, Text>>, keeps_result: b
     (*state).clone()
 }
 
+/// Runs all tasks at the same time, and returns their results in order.
+pub async fn join_all<T>(tasks: impl Iterator<Item = impl Future<Output = T>>) -> Vec<T> {
+    let mut all = Vec::from_iter(tasks.map(|task| (Box::pin(task), None)));
+    poll_fn(|context| {
+        for (task, result) in all.iter_mut().filter(|(_, result)| result.is_none()) {
+            *result = if let Poll::Ready(done) = task.as_mut().poll(context) { Some(done) } else { None };
+        }
+        if all.iter().all(|(_, result)| result.is_some()) { Poll::Ready(()) } else { Poll::Pending }
+    })
+    .await;
+    all.into_iter().filter_map(|(_, result)| result).collect()
+}
+
 /// Runs a task until it's done, or until the result of this function is dropped.
 fn spawn(mut task: Task<()>) -> oneshot::Sender<()> {
     let (running, mut canceled) = oneshot::channel();

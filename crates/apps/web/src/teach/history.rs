@@ -4,7 +4,7 @@ use quorum_scene::{CycleStop, HistoryBar, HistoryView, i18n::say};
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
 use crate::{
-    platform::{browser::GivenFile, files_worker::check_history, use_task, use_title, use_translation},
+    platform::{browser::GivenFile, check_history, use_task, use_title, use_translation},
     widgets::{FilePicker, consistency, draw_icon, plain_page, verdict_table, when_loaded},
 };
 

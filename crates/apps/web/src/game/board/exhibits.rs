@@ -6,7 +6,7 @@ use quorum_scene::i18n::say;
 use yew::{Html, classes, html};
 
 use crate::{
-    board::{art, shelf::Shelf},
+    board::{Shelf, art},
     widgets::draw_picture,
 };
 

@@ -11,8 +11,8 @@ use yew::{Html, classes, html};
 use super::{exhibits::exhibit, letters::inbox, moves::Moves, ring::owner_class};
 use crate::{
     board::{
+        Fault, Seat,
         art::{self, Expression},
-        seat::{Fault, Seat},
     },
     widgets::{draw_icon, draw_picture},
 };

@@ -5,7 +5,7 @@ use std::{cell::RefCell, rc::Rc};
 use quorum_board::{Game, MOVES_MAX};
 use quorum_kernel::Text;
 use quorum_lesson::BoardRun;
-use yew::{Callback, hook, use_force_update, use_memo};
+use yew::{Callback, UseForceUpdateHandle, hook, use_force_update, use_memo};
 
 use crate::files::{LessonFiles, RunKeeper};
 
@@ -16,7 +16,7 @@ struct Shared {
     run: RefCell<Rc<BoardRun>>,
     notice: RefCell<Option<Text>>,
     keeper: Option<RunKeeper>,
-    redraw: Callback<()>,
+    redraw: UseForceUpdateHandle,
 }
 
 /// The open run at one render.
@@ -49,7 +49,7 @@ pub fn use_open_run(
         run: first.clone().into(),
         notice: RefCell::default(),
         keeper: is_kept.then(|| RunKeeper::new(kept)),
-        redraw: Callback::from(move |()| redraw.force_update()),
+        redraw,
     });
     let (run, notice) = (shared.run.borrow().clone(), shared.notice.borrow().clone());
     OpenRun { files: files.clone(), game: game.clone(), run, notice, shared }
@@ -72,7 +72,7 @@ impl OpenRun {
             notice.replace((!is_saved).then(|| Text::new("runs-not-kept")));
         }
         run.replace(Rc::new(after));
-        redraw.emit(());
+        redraw.force_update();
     }
 
     /// A callback that changes the run.
@@ -83,7 +83,7 @@ impl OpenRun {
 
     pub fn report(&self, problem: Text) {
         self.shared.notice.replace(Some(problem));
-        self.shared.redraw.emit(());
+        self.shared.redraw.force_update();
     }
 
     pub fn play(&self, label: String) {

@@ -8,10 +8,7 @@ use quorum_scene::{Command, LessonSource, RECORDING_BYTES_MAX, recorded_lesson, 
 
 use crate::{
     files::{LessonFiles, LessonOrigin},
-    platform::{
-        browser::GivenFile,
-        files_worker::{HandInFile, find_hand_ins},
-    },
+    platform::{HandInFile, browser::GivenFile, find_hand_ins},
     timed::EngineClient,
 };
 

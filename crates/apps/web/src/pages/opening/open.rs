@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     files::{KeptRun, OpenedFiles, import_progress},
-    platform::{Route, browser::GivenFile, files_worker::convert_encodings, site},
+    platform::{Route, browser::GivenFile, convert_encodings, site},
     timed::recorded_step,
 };
 

@@ -8,7 +8,7 @@ use quorum_scene::is_upload;
 use super::file_content::{is_hand_in, is_zip};
 use crate::{
     files::RosterFile,
-    platform::{browser::GivenFile, files_worker::read_roster},
+    platform::{browser::GivenFile, read_roster},
 };
 
 /// Removes the roster from the files and reads it. Outside of the grading page, it has to come with hand-ins.

@@ -76,17 +76,8 @@ pub struct Editor {
 /// Opens a draft. It follows changes in other tabs, so that neither overwrites the other's work.
 #[hook]
 pub fn use_editor(draft: Rc<Draft>, predicates: Rc<Vec<Predicate>>, step: usize, language: String) -> Editor {
-    let now = (draft, Some(step));
-    let state = || State {
-        now,
-        undone: vec![],
-        done: vec![],
-        typed: None,
-        language,
-        waiting: 0,
-        problem: None,
-        is_saved: true,
-    };
+    let (now, (undone, done, typed, waiting, problem)) = ((draft, Some(step)), Default::default());
+    let state = || State { now, undone, done, typed, language, waiting, problem, is_saved: true };
     let editor = Editor { state: use_mut_ref(state), predicates, redraw: use_force_update() };
     let own = editor.clone();
     let follow = move |_: &web_sys::Event| {

@@ -4,7 +4,7 @@ mod import;
 mod lesson_link;
 mod work;
 
-use std::{cell::RefCell, future::poll_fn, rc::Rc, task::Poll};
+use std::{cell::RefCell, rc::Rc};
 
 use quorum_kernel::Text;
 use quorum_lesson::{Grade, HandIn, Lesson, Step, StepGrade, ToolRequest};
@@ -17,7 +17,7 @@ use yew::{Callback, Html, Properties, component, html, use_state};
 
 use crate::{
     files::{LessonFiles, LessonOrigin, OpenedFiles},
-    platform::{Loaded, set_state, use_task, use_title, use_translation},
+    platform::{Loaded, join_all, set_state, use_task, use_title, use_translation},
     teach::{Tools, download_button, with_code},
     widgets::{FilePicker, Header, when_loaded},
 };
@@ -161,12 +161,7 @@ async fn on_all_cores(
         }
     };
     let cores = gloo::utils::window().navigator().hardware_concurrency() as usize;
-    let mut workers: Vec<_> = (0..cores.clamp(1, WORKERS_MAX)).map(|_| Box::pin(work())).collect();
-    poll_fn(|context| {
-        workers.retain_mut(|worker| worker.as_mut().poll(context).is_pending());
-        if workers.is_empty() { Poll::Ready(()) } else { Poll::Pending }
-    })
-    .await;
+    join_all((0..cores.clamp(1, WORKERS_MAX)).map(|_| work())).await;
     grades.take()
 }
 

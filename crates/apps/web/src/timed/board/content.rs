@@ -17,7 +17,7 @@ use yew::html;
 
 use super::drain::{Drain, Period};
 use crate::{
-    board::shelf::{Shelf, Thing},
+    board::{Shelf, Thing},
     files::own_picture,
     timed::run::{field_text, is_hidden, node_of, task_of},
 };

@@ -7,10 +7,7 @@ use yew::{Classes, Html, html};
 
 use super::{FloorProps, PlacedMove, stakes::is_broken};
 use crate::{
-    board::{
-        art::Expression,
-        seat::{Fault, Seat},
-    },
+    board::{Fault, Seat, art::Expression},
     timed::run::node_of,
 };
 

@@ -17,11 +17,7 @@ use super::{
     stakes::{draw_stake, is_broken},
 };
 use crate::{
-    board::{
-        art::Expression,
-        seat::{Fault, Seat},
-        shelf::Shelf,
-    },
+    board::{Fault, Seat, Shelf, art::Expression},
     files::stake_name,
     platform::Point,
     timed::run::{field_text, node_of, task_of},

@@ -2,11 +2,11 @@
 
 use quorum_kernel::NodeId;
 use quorum_scene::{NodeStatus, NodeView, Scene};
-use web_sys::HtmlInputElement;
-use yew::{Callback, Html, NodeRef, SubmitEvent, html};
+use yew::{Callback, Html, html};
 
 use super::tree::state_tree;
 use crate::{
+    platform::submitted_text,
     timed::run::{allowed_actions_text, allows, node_of},
     widgets::{draw_icon, role_icon, tone_class},
 };
@@ -105,23 +105,19 @@ fn action_buttons(scene: &Scene, node: &NodeView, on_action: &Callback<String>) 
 
 /// The form for a client's request, which can be typed or chosen from samples.
 fn request_form(id: NodeId, samples: &[String], on_action: &Callback<String>) -> Html {
-    let input = NodeRef::default();
-    let send = {
-        let (input, on_action, sample) = (input.clone(), on_action.clone(), samples.first().cloned());
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let typed = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
-            // An empty field shows the first sample.
-            if let Some(request) = Some(typed.trim()).filter(|typed| !typed.is_empty()).or(sample.as_deref()) {
-                on_action.emit(format!("invoke {id} {request}"));
-            }
+    let (on_action, sample) = (on_action.clone(), samples.first().cloned());
+    let send = move |event| {
+        let typed = submitted_text(event);
+        // An empty field shows the first sample.
+        if let Some(request) = Some(typed.trim()).filter(|typed| !typed.is_empty()).or(sample.as_deref()) {
+            on_action.emit(format!("invoke {id} {request}"));
         }
     };
     let list = format!("samples-{id}");
     html! {
         <form key={id.to_string()} class="request" onsubmit={send}>
             <label><span class="sr">{ t!("request-of", node = id) }</span>
-                <input ref={input} class="mono" list={list.clone()} autocomplete="off"
+                <input class="mono" list={list.clone()} autocomplete="off"
                     placeholder={samples.first().cloned()} />
             </label>
             <datalist id={list}>{ for samples.iter().map(|sample| html! { <option value={sample.clone()} /> }) }</datalist>

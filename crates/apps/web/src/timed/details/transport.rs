@@ -2,12 +2,12 @@
 
 use quorum_kernel::Text;
 use quorum_scene::{Command, Scene, i18n};
-use yew::{Callback, Html, NodeRef, Properties, component, html};
+use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
     platform::chosen_index,
     timed::{
-        run::{Painters, REAL_TIME, RunProps, SPEED_START, SPEEDS, Session, use_painters, write},
+        run::{Painters, REAL_TIME, RunProps, SPEED_START, SPEEDS, Session, use_painters},
         widgets::SeedButton,
     },
     widgets::draw_icon,
@@ -53,9 +53,7 @@ pub fn Transport(RunProps { session, scene }: &RunProps) -> Html {
 
 /// The virtual time, updated in every frame, and the position of the cursor.
 fn clock_face(scene: &Scene, painters: &mut Painters) -> Html {
-    let face = NodeRef::default();
-    let painted = face.clone();
-    painters.add(move |now_us| write(&painted, &i18n::time(now_us as i64)));
+    let face = painters.text(|now_us| i18n::time(now_us as i64));
     let clock = &scene.clock;
     let branch = scene.timeline.branches.iter().find(|branch| branch.id == clock.branch);
     let letter = branch.map_or("", |branch| &branch.letter);

@@ -23,7 +23,7 @@ pub use controls::{
 pub use deferred::Deferred;
 pub use keys::use_keys;
 pub use moved_keys::use_moved_keys;
-pub use painter::{Painters, set, use_painters, write};
+pub use painter::{Painters, use_painters};
 pub use partition::{crossing, is_cut};
 pub use playback::{Clip, Frames, Turn, is_plain_arrival};
 pub use search::{Question, QuestionPart, SearchHandle, SearchState, use_search};

@@ -26,16 +26,26 @@ impl Painters {
         self.now_us
     }
 
-    /// Adds a painter. It's called with the view time in virtual microseconds.
-    pub fn add(&mut self, paint: impl Fn(f64) + 'static) {
-        self.all.push(Box::new(paint));
-    }
-
     /// Adds a painter that keeps an attribute up to date. Returns the ref for its element.
     pub fn attribute(&mut self, name: &'static str, value: impl Fn(f64) -> String + 'static) -> NodeRef {
+        // This only fails if the attribute's name is invalid, a bug that would show in the first frame.
+        self.add(move |element, now| drop(element.set_attribute(name, &value(now))))
+    }
+
+    /// The same for an element's text. It changes the existing text node instead of replacing it, because Yew updates the
+    /// same node in the next render.
+    pub fn text(&mut self, words: impl Fn(f64) -> String + 'static) -> NodeRef {
+        self.add(move |element, now| match element.first_child() {
+            Some(text) => text.set_node_value(Some(&words(now))),
+            None => element.set_text_content(Some(&words(now))),
+        })
+    }
+
+    /// `paint` is called with the view time in virtual microseconds, while the element is there.
+    fn add(&mut self, paint: impl Fn(Element, f64) + 'static) -> NodeRef {
         let target = NodeRef::default();
         let painted = target.clone();
-        self.add(move |now| set(&painted, name, &value(now)));
+        self.all.push(Box::new(move |now| painted.cast().into_iter().for_each(|element| paint(element, now))));
         target
     }
 }
@@ -49,21 +59,4 @@ pub fn use_painters(painters: Painters) {
         let unsubscribe = frames.map(|frames| frames.subscribe(paint_all));
         move || unsubscribe.into_iter().for_each(|unsubscribe| unsubscribe())
     });
-}
-
-/// Sets an attribute of the element behind a ref, if it's there.
-pub fn set(target: &NodeRef, name: &str, value: &str) {
-    // This only fails if the attribute's name is invalid, a bug that would show in the first frame.
-    let _unset = target.cast::<Element>().map(|element| element.set_attribute(name, value));
-}
-
-/// Sets the text of the element behind a ref, if it's there. Changes the existing text node instead of replacing it,
-/// because Yew updates the same node in the next render.
-pub fn write(target: &NodeRef, words: &str) {
-    if let Some(node) = target.get() {
-        match node.first_child() {
-            Some(text) => text.set_node_value(Some(words)),
-            None => node.set_text_content(Some(words)),
-        }
-    }
 }

@@ -2,15 +2,14 @@
 
 use quorum_kernel::NodeId;
 use quorum_scene::i18n::name;
-use web_sys::HtmlInputElement;
-use yew::{Callback, Html, NodeRef, SubmitEvent, html};
+use yew::{Callback, Html, html};
 
 use super::{
     moves::{Move, Question, Way},
     player::Player,
     reading::Reading,
 };
-use crate::widgets::on_single_click;
+use crate::{platform::submitted_text, widgets::on_single_click};
 
 /// The longest request that can be typed.
 const TYPED_CHARS_MAX: &str = "80";
@@ -76,12 +75,6 @@ pub fn draw_way(Way { words, labels, is_typed, .. }: &Way, act: &Callback<Vec<St
     if !is_typed {
         return html! { <button data-act={first} onclick={on_single_click(act.reform(move |()| labels.clone()))}>{ words }</button> };
     }
-    let field = NodeRef::default();
-    let typed = field.clone();
-    let onsubmit = act.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        let text = typed.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-        vec![first.replace('*', text.trim())]
-    });
-    html! { <form {onsubmit}><input ref={field} required=true maxlength={TYPED_CHARS_MAX} placeholder={words.clone()} aria-label={words.clone()} enterkeyhint="go" /></form> }
+    let onsubmit = act.reform(move |event| vec![first.replace('*', submitted_text(event).trim())]);
+    html! { <form {onsubmit}><input required=true maxlength={TYPED_CHARS_MAX} placeholder={words.clone()} aria-label={words.clone()} enterkeyhint="go" /></form> }
 }

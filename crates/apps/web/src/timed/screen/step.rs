@@ -113,8 +113,7 @@ pub fn StepView(props: &StepProps) -> Html {
     let moment = scene.lesson.as_ref().map(|lesson| (scene.clock.event, scene.clock.now_us, lesson.task.clone()));
     let bookmark = bookmarks.iter().find(|(marked, ..)| *marked == step);
     let reading = bookmark.filter(|(_, at, _)| at.is_none() || *at == moment).map(|(.., reading)| reading.clone());
-    let wrong_answers = use_wrong_answers(scene);
-    let reading = reading.unwrap_or_default();
+    let (reading, wrong_answers) = (reading.unwrap_or_default(), use_wrong_answers(scene));
     let (returning, setter, bookmark) = (session.clone(), bookmarks.setter(), bookmark.cloned());
     let on_return = Callback::from(move |stop: Stop| {
         stop.restore(&returning);

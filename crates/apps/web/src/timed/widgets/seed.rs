@@ -1,10 +1,12 @@
 //! The seed of the run: the reader can see it, type another one, or draw a new one.
 
-use web_sys::{HtmlInputElement, MouseEvent};
-use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_effect_with, use_node_ref, use_state_eq};
+use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_with, use_node_ref, use_state_eq};
 
 use super::{Popover, use_popover};
-use crate::{platform::browser::select_text, widgets::draw_icon};
+use crate::{
+    platform::{browser::select_text, submitted_text},
+    widgets::draw_icon,
+};
 
 #[derive(Properties, PartialEq)]
 pub struct SeedButtonProps {
@@ -26,23 +28,15 @@ pub fn SeedButton(props: &SeedButtonProps) -> Html {
         setter.set(false);
         select_text(field.get());
     });
-    let reset = {
-        let (close, on_reset) = (close.clone(), props.on_reset.clone());
-        Callback::from(move |seed: String| {
-            close.emit(());
-            on_reset.emit(seed);
-        })
-    };
-    let submit = {
-        let (input, wrong, reset) = (input.clone(), wrong.clone(), reset.clone());
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let typed = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
-            match typed.trim().parse::<u64>() {
-                Ok(seed) => reset.emit(seed.to_string()),
-                Err(_) => wrong.set(true),
-            }
-        }
+    let (closing, on_reset) = (close.clone(), props.on_reset.clone());
+    let reset = Callback::from(move |seed: String| {
+        closing.emit(());
+        on_reset.emit(seed);
+    });
+    let (accept, setter) = (reset.clone(), wrong.setter());
+    let submit = move |event| match submitted_text(event).trim().parse::<u64>() {
+        Ok(seed) => accept.emit(seed.to_string()),
+        Err(_) => setter.set(true),
     };
     let same = props.seed.clone();
     let restart = |action: &'static str, icon: &str, words: String, onclick: Callback<MouseEvent>| {

@@ -8,7 +8,7 @@ use quorum_scene::{NodeStatus, NodeView, i18n::say};
 use yew::{Html, classes, html};
 
 use crate::{
-    board::seat::{Fault, Seat},
+    board::{Fault, Seat},
     timed::{
         board::{FloorProps, PlacedMove},
         run::{Selection, is_cut, node_of},
