@@ -255,7 +255,7 @@ pub fn use_lessons_after(id: &str) -> Vec<LessonFiles> {
     let after = use_refreshed((id.clone(), language.clone()), async move {
         // The lessons in the last language are better than none.
         let Ok(curriculum) = fetch_curriculum().await else { return std::future::pending().await };
-        let in_track = curriculum.next(&id, super::track::chosen_track().as_deref());
+        let in_track = curriculum.next(&id, super::chosen_track().as_deref());
         let continues_path = curriculum.path.split_last().is_some_and(|(_, earlier)| earlier.contains(&id));
         let on_path = curriculum.next(&id, None).filter(|next| continues_path && Some(*next) != in_track);
         let mut lessons = Vec::new();

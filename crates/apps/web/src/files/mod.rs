@@ -10,7 +10,6 @@ mod opened_files;
 mod progress;
 mod tab;
 mod terms;
-mod track;
 mod work;
 
 pub use captions::{Captions, OnBoard};
@@ -23,10 +22,10 @@ pub use lesson_files::{
 pub use names::{button_name, own_picture, pressed_button, stake_name, use_names, use_names_of};
 pub use opened_files::{OpenedFiles, RosterFile};
 pub use progress::{
-    DeletedProgress, EarlierProgress, earlier_progress, export_progress, forget_progress, import_progress,
-    is_first_warning, load_progress, restore_progress, save_progress, stored_name, use_storage_changes,
+    DeletedProgress, EarlierProgress, choose_track, chosen_track, earlier_progress, export_progress, forget_progress,
+    import_progress, is_first_warning, load_progress, restore_progress, save_progress, stored_name,
+    use_storage_changes,
 };
 pub use tab::{TabEntry, forget_in_tab};
 pub use terms::{Terms, allow_searches};
-pub use track::{choose_track, chosen_track};
 pub use work::{Work, use_work};

@@ -8,10 +8,10 @@ use std::cell::Cell;
 
 use gloo::{events::EventListener, utils::window};
 use quorum_kernel::Text;
-use quorum_lesson::{HandIn, ProgressFile, SavedProgress, StorageChange};
+use quorum_lesson::{HandIn, ProgressFile, SavedProgress, StorageChange, TRACK_KEY};
 use yew::{hook, use_effect_with, use_state_eq};
 
-use crate::platform::browser::{keys_in, storage, store, stored};
+use crate::platform::browser::{keys_in, storage, store, stored, unstore};
 
 /// Suffixes for the keys of copies, tried in order.
 const BACKUP_SUFFIXES: [&str; 4] = ["", "-2", "-3", "-4"];
@@ -178,4 +178,15 @@ pub fn use_storage_changes() -> u32 {
         move || drop(listener)
     });
     *changes
+}
+
+/// The ID of the track that the learner has chosen on the map. The site may no longer have it.
+pub fn chosen_track() -> Option<String> {
+    stored(TRACK_KEY)
+}
+
+/// Remembers a track, or that the learner wants all lessons.
+pub fn choose_track(id: Option<&str>) {
+    // Without storage, the choice only lasts as long as the map is open.
+    id.map_or_else(|| unstore(TRACK_KEY), |id| _ = store(TRACK_KEY, id));
 }

@@ -1,9 +1,9 @@
-//! The lesson check in the page. It finds the same problems as `quorum lesson check`.
+//! The lesson check in the page, with what the solver finds. It finds the same problems as `quorum lesson check`.
 
 use std::rc::Rc;
 
 use quorum_kernel::Text;
-use quorum_lesson::{Bundle, Lesson, ToolRequest};
+use quorum_lesson::{Bundle, Lesson, PuzzleReport, ToolRequest};
 use quorum_protocol_list::{IDS, family_of, listing};
 use quorum_scene::{
     check_texts,
@@ -11,10 +11,7 @@ use quorum_scene::{
 };
 use yew::{Callback, Html, Properties, component, html};
 
-use super::{
-    Tools,
-    solver::{draw_report, solve},
-};
+use super::Tools;
 use crate::{
     files::fetch_glossary,
     platform::{fetch_text, use_task},
@@ -88,4 +85,25 @@ pub async fn with_code(bundle: &Bundle) -> String {
     }
     bundle.attach(|name| files.iter().find(|(other, _)| other == name)?.1.clone().ok());
     bundle.json
+}
+
+/// Solves the puzzles of a lesson that passes the check.
+async fn solve(json: String) -> Result<Vec<PuzzleReport>, Text> {
+    match Lesson::parse_outline(&json) {
+        Ok(lesson) if !lesson.runs_programs() => {
+            Tools::of(&lesson.scenario.protocol).ask(&ToolRequest::Solve(json)).await
+        }
+        _ => Ok(Vec::new()),
+    }
+}
+
+/// A puzzle's figures, the ways to win it, and warnings.
+fn draw_report(report: &PuzzleReport) -> Html {
+    html! {
+        <li data-solved={report.step.clone()}>
+            <p>{ say(&report.summary()) }</p>
+            <ul class="ways">{ for report.ways_in_words().map(|way| html! { <li>{ say(&way) }</li> }) }</ul>
+            { for report.warnings.iter().map(|warning| html! { <p class="lost-ink" data-warning="">{ say(warning) }</p> }) }
+        </li>
+    }
 }

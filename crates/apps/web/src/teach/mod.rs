@@ -7,7 +7,6 @@ pub mod grades;
 pub mod history;
 pub mod levels;
 mod menu;
-mod solver;
 mod tools;
 
 pub use check::{check_steps, with_code};

@@ -1,13 +1,12 @@
 //! The timeline: the run's branches over virtual time, with a mark for each event and a cursor to drag.
 
 mod branch_rows;
-mod past;
 
 use std::rc::Rc;
 
 use branch_rows::{BranchRows, LINE, ROW, TONES, marks};
-use past::draw_past;
-use quorum_scene::{BranchView, Command, Scene, i18n};
+use quorum_kernel::inspect::Tone;
+use quorum_scene::{BranchView, CausalPastView, Command, MarkView, Scene, i18n};
 use web_sys::{Element, PointerEvent, WheelEvent};
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref};
 
@@ -35,11 +34,10 @@ const CHAR_PX: f64 = 6.2;
 #[component]
 pub fn TimelineView(props: &TimelineViewProps) -> Html {
     crate::platform::use_translation();
-    let scene = &props.scene;
+    let TimelineViewProps { scene, axis, on_jump } = props;
     let (timeline, clock) = (&scene.timeline, &scene.clock);
     let place = use_node_ref();
     let width = use_width(&place, 600.0);
-    let axis = &props.axis;
     let scale = axis.scale(scene, width);
     let rows = BranchRows::new(timeline, clock.branch);
     let cursor_row = rows.row_at(clock.now_us);
@@ -49,7 +47,7 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
     use_painters(painters);
     use_row_in_view(&place, cursor_row);
     let height = timeline.branches.len() as f64 * ROW + 4.0;
-    let scrub = scrubber(scene, scale, &place, props.on_jump.clone());
+    let scrub = scrubber(scene, scale, &place, on_jump.clone());
     let zooming = axis.clone();
     let on_zoom = Callback::from(move |span| zooming.zoom_to(span));
     let zoom_to = |span: u64| on_zoom.reform(move |_| span);
@@ -73,7 +71,7 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
                         aria-valuetext={value} />
                 </div>
                 <div class="branches" role="group" aria-label={t!("branches")}>
-                    { for timeline.branches.iter().map(|branch| branch_button(branch, clock.branch, &props.on_jump)) }
+                    { for timeline.branches.iter().map(|branch| branch_button(branch, clock.branch, on_jump)) }
                 </div>
             </div>
             <div class="axis" onwheel={on_wheel}>
@@ -239,4 +237,27 @@ fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
         });
     }
     drawn
+}
+
+/// Draws the marks of an event's causal past, and a ring around that event. They stand out, because all others are faded.
+fn draw_past(why: &CausalPastView, rows: &BranchRows<'_>, scale: &Scale) -> Html {
+    let shown = |us: u64| Some(scale.x(us as f64)).filter(|x| (0.0..=scale.width).contains(x));
+    let place = |mark: &MarkView| Some((shown(mark.time_us)?, BranchRows::y(rows.row_at(mark.time_us))));
+    let path = |tone: Option<Tone>| -> String {
+        let marks = why.marks.iter().filter(|mark| mark.tone == tone && !mark.is_manual).filter_map(place);
+        marks.map(|(x, y)| format!("M{x:.1} {:.1}v14", y - 7.0)).collect()
+    };
+    let manual_marks: String = (why.marks.iter().filter(|mark| mark.is_manual).filter_map(place))
+        .map(|(x, y)| format!("M{x:.1} {:.1}l5.5 5.5-5.5 5.5-5.5-5.5z", y - 5.5))
+        .collect();
+    html! {
+        <g class="past" data-past={why.marks.len().to_string()}>
+            <path class="marks plain" d={path(None)} />
+            { for TONES.iter().map(|tone| html! { <path class={format!("marks {}", tone_class(*tone))} d={path(Some(*tone))} /> }) }
+            <path class="by-hand" d={manual_marks} />
+            if let Some(x) = shown(why.time_us) {
+                <circle class="effect" cx={format!("{x:.1}")} cy={format!("{:.1}", BranchRows::y(rows.row_at(why.time_us)))} r="7.5" />
+            }
+        </g>
+    }
 }
