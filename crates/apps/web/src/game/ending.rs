@@ -7,8 +7,7 @@ use super::GameSession;
 use crate::{
     files::LessonFiles,
     lesson::{LessonsAfter, ProseRenderer, draw_incident, prose_blocks},
-    platform::{query::Query, route::Route},
-    t,
+    platform::{Query, Route},
     widgets::{ChapterLink, Medal, draw_icon, draw_medal},
 };
 
@@ -34,9 +33,8 @@ pub fn ending(files: &LessonFiles, session: &GameSession, open: &Callback<usize>
     let (LessonFiles { lesson, prose, .. }, GameSession { progress, terms, .. }) = (files, session);
     let row = |(index, step): (usize, &Step)| {
         let (medal, title) = (medal(step, progress)?, prose.section(step.id())?.title.clone());
-        Some(
-            html! { <li><button onclick={open.reform(move |_| index)}>{ draw_medal(medal) }<b>{ title }</b></button></li> },
-        )
+        let onclick = open.reform(move |_| index);
+        Some(html! { <li><button {onclick}>{ draw_medal(medal) }<b>{ title }</b></button></li> })
     };
     let (protocol, steps) = (lesson.scenario.protocol.clone(), files.steps());
     let other = lesson.practice.clone().filter(|_| !lesson.student_copy);

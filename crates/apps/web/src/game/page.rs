@@ -14,11 +14,7 @@ use crate::{
     files::{LessonFiles, TabEntry, Terms, Work, use_names},
     game::{GameSession, GameView, Storing, new_order, use_game},
     lesson::{NextEngine, StorageRisk, confirm_start_over, hand_in_dialog},
-    platform::{
-        query::{Layout, use_query},
-        use_translation,
-    },
-    t,
+    platform::{Layout, set_state, use_query, use_translation},
     teach::{check_dialog, teach_dialog},
     widgets::Styled,
 };
@@ -42,11 +38,11 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
         seed.iter().fold((**lesson).clone(), |lesson, seed| lesson.with_seed(*seed))
     });
     let files = &LessonFiles { lesson, ..shared.clone() };
-    let query = use_query();
+    let (query, is_practice) = (use_query(), *is_practice);
     let layout = query.layout;
     let turn = use_state_eq(|| 0_u32);
     let storing = match () {
-        () if *is_practice => Storing::Practice,
+        () if is_practice => Storing::Practice,
         () if layout.is_for_show() => Storing::Nothing,
         () => Storing::Everything,
     };
@@ -63,15 +59,12 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
         }
     });
 
-    let open = {
-        let (press, set_ended) = (session.press.clone(), set_ended.clone());
-        Callback::from(move |index| {
-            set_ended.emit(false);
-            press.emit(Press::Open(index));
-        })
-    };
-    let setter = overlay.setter();
-    let show = Callback::from(move |overlay| setter.set(overlay));
+    let (press, leave_end) = (session.press.clone(), set_ended.clone());
+    let open = Callback::from(move |index| {
+        leave_end.emit(false);
+        press.emit(Press::Open(index));
+    });
+    let show = set_state(&overlay);
     let remote =
         Remote { steps: files.lesson.steps.len(), has_ended, open: open.clone(), set_ended: set_ended.clone() };
     use_keys(&session, (layout == Layout::Lecture).then_some(remote));
@@ -119,16 +112,8 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
     let href = files.route().href() + &files.query(None).within(&query).suffix();
     let has_work = session.terms.is_graded && !layout.is_for_show();
     let banner = &html! { <>{ banner.clone() }if has_work { <StorageRisk {href} /> }</> };
-    let bar = Bar {
-        files,
-        session: &session,
-        has_ended,
-        is_practice: *is_practice,
-        banner,
-        notices: &notices,
-        open: &open,
-        show: &show,
-    };
+    let bar =
+        Bar { files, session: &session, has_ended, is_practice, banner, notices: &notices, open: &open, show: &show };
     // The editor has a main part of its own.
     let main = if layout == Layout::Preview { "div" } else { "main" };
     html! {

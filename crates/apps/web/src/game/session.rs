@@ -11,8 +11,7 @@ use quorum_board::{
 };
 use quorum_kernel::Text;
 use quorum_lesson::{LessonFault, SavedProgress, StepWork};
-use quorum_scene::i18n;
-use yew::{Callback, hook, use_force_update, use_memo, use_state_eq};
+use yew::{Callback, UseForceUpdateHandle, hook, use_force_update, use_memo, use_state_eq};
 
 use super::program;
 use crate::{
@@ -20,12 +19,7 @@ use crate::{
         LessonFiles, TabEntry, Terms, Work, forget_in_tab, is_first_warning, load_progress, save_progress,
         use_storage_changes,
     },
-    platform::{
-        browser,
-        query::{Layout, use_query},
-        site,
-        worker::Worker,
-    },
+    platform::{Layout, Worker, browser, site, use_query},
 };
 
 /// The storage has lost progress that it had.
@@ -108,14 +102,12 @@ pub fn use_game(
         // After a new start, the address must not lead back to where the learner was.
         let first = step.as_ref().filter(|_| *turns > 0 && !is_one_step).map(|_| files.steps()[0].to_owned());
         first.iter().for_each(|first| site::replace_linked_step(first));
-        let redraw = Callback::from(move |()| redraw.force_update());
-        Connection::open(files, work, first.or(step), storing, terms.is_graded, redraw)
+        Connection::open(files, work, first.or(step), storing, terms.is_graded, redraw.clone())
     });
     if connection.read_progress().is_err() {
         forget_in_tab(&files.stored_name());
         deletions.set(*deletions + 1);
     }
-    let redraw = use_force_update();
     let State { screen, progress, problem, notice } = connection.state.borrow().clone();
     let is_busy = connection.waiting.get() > 0;
     let press = use_memo(Rc::as_ptr(&*connection), |_| {
@@ -140,7 +132,7 @@ impl Connection {
         step: Option<String>,
         storing: Storing,
         is_graded: bool,
-        redraw: Callback<()>,
+        redraw: UseForceUpdateHandle,
     ) -> Rc<Self> {
         let connection = Rc::new(Self {
             files: files.clone(),
@@ -163,16 +155,18 @@ impl Connection {
         let on_failure = redraw.clone();
         let receive = move |reply| {
             receiver.upgrade().inspect(|connection| connection.receive(reply));
-            redraw.emit(());
+            redraw.force_update();
         };
         let fail = move |_: &str| {
-            failing
-                .upgrade()
-                .inspect(|connection| connection.state.borrow_mut().problem = Some(Text::new("problem-engine")));
-            on_failure.emit(());
+            if let Some(connection) = failing.upgrade() {
+                connection.state.borrow_mut().problem = Some(Text::new("problem-engine"));
+            }
+            on_failure.force_update();
         };
-        match program::start_worker(&connection.files.lesson.scenario.protocol, receive, fail) {
-            Ok(worker) => *connection.worker.borrow_mut() = Some(worker),
+        let load = |script: String| Worker::load(&script, program::read, receive, fail);
+        match program::script(&files.lesson.scenario.protocol).map(load) {
+            Ok(Some(worker)) => *connection.worker.borrow_mut() = Some(worker),
+            Ok(None) => connection.state.borrow_mut().problem = Some(Text::new("problem-engine")),
             Err(why) => connection.state.borrow_mut().problem = Some(why),
         }
         connection
@@ -208,10 +202,7 @@ impl Connection {
     fn receive(&self, reply: Reply) {
         self.waiting.set(self.waiting.get().saturating_sub(1));
         match reply {
-            Reply::Ready(english) => {
-                i18n::extend(&english);
-                self.open_game();
-            }
+            Reply::Ready(_) => self.open_game(),
             // The progress was deleted in another tab, and that work would bring it back.
             Reply::Screen(screen) if self.is_restoring.take() && !self.has_stored(&screen) => {
                 self.tab_entry().remove();
@@ -309,9 +300,8 @@ fn earned(screen: &Screen) -> SavedProgress {
     // In a level that can't be won, a right first answer is the gold medal, so one with help doesn't count.
     let is_short_of_gold = screen.par.is_none()
         && !matches!(screen.task, Task::Won { is_gold: true, .. } | Task::Sheet { .. } | Task::Exam { .. });
-    earned
-        .first_answers
-        .extend(screen.first_answer.filter(|right| !(*right && is_short_of_gold)).map(|right| (id.clone(), right)));
+    let first_answer = screen.first_answer.filter(|right| !(*right && is_short_of_gold));
+    earned.first_answers.extend(first_answer.map(|right| (id.clone(), right)));
     // In the others, the fewest moves decide the medal.
     if is_won(screen) && !screen.saved.is_helped && screen.first_answer != Some(false) {
         earned.best.insert(id.clone(), screen.saved.moves.len() as u32);

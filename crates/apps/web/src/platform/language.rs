@@ -9,8 +9,7 @@ use yew::{Callback, Reducible, UseReducerDispatcher, hook, use_context, use_effe
 
 use super::{
     browser::{store, stored},
-    fetch::fetch_text,
-    site,
+    site::{self, fetch_text},
 };
 
 /// The storage key for the code of the language that the reader has chosen.
@@ -102,9 +101,7 @@ pub fn choose(code: &str, all: &[Language], dispatch: &UseReducerDispatcher<Lang
     let Some(wanted) = all.iter().find(|language| language.code == code).cloned() else { return };
     store(LANGUAGE, code);
     let dispatch = dispatch.clone();
-    spawn_local(async move {
-        load_language(wanted, &dispatch).await;
-    });
+    spawn_local(async move { _ = load_language(wanted, &dispatch).await });
 }
 
 thread_local! {

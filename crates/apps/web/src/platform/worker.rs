@@ -1,6 +1,10 @@
 //! Runs our WebAssembly programs in web workers.
 
-use std::{cell::RefCell, rc::Rc};
+use std::{
+    cell::{Cell, RefCell},
+    collections::VecDeque,
+    rc::Rc,
+};
 
 use futures_channel::oneshot;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
@@ -69,28 +73,45 @@ impl Worker {
     }
 }
 
-/// Waits for the messages of a worker that answers one request at a time.
-#[derive(Clone, Default)]
-pub struct Answers(Rc<RefCell<Option<oneshot::Sender<String>>>>);
+/// Waits for the messages of a worker that answers its requests in order.
+#[derive(Clone)]
+pub struct Answers<T>(Rc<RefCell<VecDeque<oneshot::Sender<T>>>>);
 
-impl Answers {
-    /// Loads a program, and waits for its first message, which says that it's ready.
-    pub async fn load(&self, loader: &str, read: fn(JsValue) -> Option<String>) -> Option<Worker> {
-        let (receiving, failing) = (self.0.clone(), self.0.clone());
-        let receive = move |message| drop(receiving.take().map(|waiting| waiting.send(message)));
-        let worker = Worker::load(loader, read, receive, move |_| drop(failing.take()))?;
-        self.next().await.and(Some(worker))
+impl<T: 'static> Answers<T> {
+    pub fn new() -> Self {
+        Self(Rc::default())
+    }
+
+    /// Loads a program, and waits for its first message, which says that it's ready. `on_break` gets the reason if the
+    /// program breaks after that.
+    pub async fn load(&self, loader: &str, read: fn(JsValue) -> Option<T>, on_break: fn(&str)) -> Option<Worker> {
+        // An earlier worker may have left a request unanswered.
+        self.give_up();
+        let (receiving, failing, is_ready) = (self.0.clone(), self.0.clone(), Rc::new(Cell::new(false)));
+        let was_ready = is_ready.clone();
+        let receive = move |message| drop(receiving.borrow_mut().pop_front().map(|waiting| waiting.send(message)));
+        let fail = move |why: &str| {
+            // Dropping the senders tells the callers that no answer will come.
+            failing.take();
+            if was_ready.get() {
+                on_break(why);
+            }
+        };
+        let worker = Worker::load(loader, read, receive, fail)?;
+        self.next().await?;
+        is_ready.set(true);
+        Some(worker)
     }
 
     /// `None` if the worker breaks, or after [`Answers::give_up`].
-    pub async fn next(&self) -> Option<String> {
+    pub async fn next(&self) -> Option<T> {
         let (sender, message) = oneshot::channel();
-        self.0.replace(Some(sender));
+        self.0.borrow_mut().push_back(sender);
         message.await.ok()
     }
 
     /// Returns whether an answer was still missing.
     pub fn give_up(&self) -> bool {
-        self.0.take().is_some()
+        !self.0.take().is_empty()
     }
 }

@@ -9,21 +9,18 @@ use quorum_lesson::{GRADING_MS_MAX, ToolRequest};
 use serde::de::DeserializeOwned;
 use wasm_bindgen::JsValue;
 
-use crate::platform::{
-    engine,
-    worker::{Answers, Worker},
-};
+use crate::platform::{Answers, Worker, engine};
 
 /// The worker is loaded for the first request, and again after it broke. Dropping this stops it.
 pub struct Tools {
     protocol: String,
     worker: Option<Worker>,
-    answers: Answers,
+    answers: Answers<String>,
 }
 
 impl Tools {
     pub fn of(protocol: &str) -> Self {
-        Self { protocol: protocol.to_owned(), worker: None, answers: Answers::default() }
+        Self { protocol: protocol.to_owned(), worker: None, answers: Answers::new() }
     }
 
     pub async fn ask<T: DeserializeOwned>(&mut self, request: &ToolRequest) -> Result<T, Text> {
@@ -43,7 +40,7 @@ impl Tools {
     async fn send(&mut self, request: &str) -> Option<String> {
         let worker = match self.worker.take() {
             Some(worker) => worker,
-            None => self.answers.load(&engine::search_script(&self.protocol), read).await?,
+            None => self.answers.load(&engine::search_script(&self.protocol), read, |_| ()).await?,
         };
         worker.send(request);
         let answer = self.answers.next().await?;

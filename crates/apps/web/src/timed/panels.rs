@@ -2,21 +2,16 @@
 
 use std::sync::Arc;
 
-use quorum_scene::{Scenario, ViolationView};
+use quorum_scene::Scenario;
 use yew::{Callback, Html, html};
 
 use super::details::Detail;
 use crate::{
     files::LessonFiles,
     platform::on_demand::{Task, on_demand},
-    t,
     teach::{Tool, check_dialog, editor::CaptureDialog, teach_dialog},
-    timed::run::{
-        Session,
-        selection::Variant,
-        state::{AppAction, Dialog, Pane},
-    },
-    widgets::{draw_icon, runs::RunsDialog, waiting::part},
+    timed::run::{AppAction, Dialog, Pane, Session, Variant},
+    widgets::{RunsDialog, draw_icon, waiting::part},
 };
 
 /// The open dialog.
@@ -35,15 +30,17 @@ pub fn dialog(
         Dialog::Search | Dialog::Ask => Detail::Search { variant, has_goal: open == Dialog::Ask }.draw(session),
         Dialog::Share => Detail::Sharing(lesson).draw(session),
         Dialog::Teach => {
-            let on_tool = session.callback(|session, tool| match tool {
-                Tool::Check => session.opening(Some(Dialog::Check)).emit(()),
-                Tool::Capture => session.opening(Some(Dialog::Capture)).emit(()),
+            let on_tool = session.callback(|session, tool| {
+                session.opening(Some(if tool == Tool::Check { Dialog::Check } else { Dialog::Capture })).emit(());
             });
             teach_dialog(lesson, session.step_id(), on_tool, on_close)
         }
         Dialog::Check => check_dialog(lesson?.bundle, on_close),
         Dialog::Capture => capture_dialog(session.scene()?.scenario.clone(), session.clone(), on_close),
-        Dialog::Runs => runs_dialog(on_close),
+        Dialog::Runs => {
+            let code = on_demand!(sandbox, on_close: Callback<()> => html! { <RunsDialog {on_close} /> });
+            part("runs", code, Some(session.dispatching(AppAction::Open(None))))
+        }
         // The lesson's page draws these.
         Dialog::HandIn | Dialog::Challenge => return None,
     })
@@ -59,15 +56,6 @@ fn capture_dialog(scenario: Arc<Scenario>, session: Session, on_close: Callback<
         html! { <CaptureDialog {scenario} {save} {on_close} /> }
     });
     part("capture", code, Some(close))
-}
-
-fn runs_dialog(on_close: Callback<()>) -> Html {
-    let close = on_close.clone();
-    part("runs", on_demand!(sandbox, on_close: Callback<()> => html! { <RunsDialog {on_close} /> }), Some(close))
-}
-
-pub fn violation_text(broke: &ViolationView) -> String {
-    t!("broke-here", property = broke.property.clone(), detail = broke.detail.clone())
 }
 
 /// The bar at the bottom of a narrow screen, which switches between a lab's panes.

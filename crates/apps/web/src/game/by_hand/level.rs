@@ -8,14 +8,12 @@ use quorum_board::{
 };
 use quorum_kernel::Text;
 use quorum_lesson::prose::plain;
-use web_sys::HtmlSelectElement;
-use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with, use_mut_ref};
+use yew::{Event, Html, Properties, component, html, use_effect_with, use_mut_ref};
 
 use super::{state::OpenRun, verbs::budgets};
 use crate::{
     game::BoardProgram,
-    platform::{Loaded, use_task, use_translation},
-    t,
+    platform::{Loaded, field_value, use_task, use_translation},
     teach::editor::{NewLevel, Sharing, verdict},
     widgets::{Styled, when_loaded},
 };
@@ -95,7 +93,7 @@ fn goal_list(open: &OpenRun, nth: usize, suggested: &Rc<RefCell<Verbs>>) -> Html
     let option = |(level, words): &(Level, String)| html! { <option value={level.id.clone()} selected={chosen == Some(&level.id)}>{ words }</option> };
     let options = Vec::from_iter(all.iter().map(option));
     let onchange = open.on(move |run, event: Event| {
-        let id = event.target_unchecked_into::<HtmlSelectElement>().value();
+        let id = field_value(event);
         let new = all.iter().find(|(level, _)| level.id == id).map(|(level, _)| level);
         run.question.goals.truncate(nth);
         run.question.goals.extend(new.map(|level| level.id.clone()));
@@ -106,10 +104,9 @@ fn goal_list(open: &OpenRun, nth: usize, suggested: &Rc<RefCell<Verbs>>) -> Html
         new.into_iter().for_each(|level| run.allow_moves_for(level, &game));
         suggested.replace(run.question.verbs.clone());
     });
-    let (name, label, nothing) = if nth == 0 {
-        ("goal", t!("level-goal"), t!("level-choose-goal"))
-    } else {
-        ("later-goal", t!("level-goal-later"), t!("level-nothing-later"))
+    let (name, label, nothing) = match nth {
+        0 => ("goal", t!("level-goal"), t!("level-choose-goal")),
+        _ => ("later-goal", t!("level-goal-later"), t!("level-nothing-later")),
     };
     html! {
         <>{ for [html! {
@@ -135,10 +132,8 @@ fn result(open: &OpenRun, level: &Level, Appraisal { start, solution, random_win
                 showing.change(|run| run.at = at);
             };
             let show = html! { <button class="btn" data-action="add-solution" {onclick}>{ t!("level-add-solution") }</button> };
-            (
-                html! { <>{ verdict("winnable", words) }if !open.run.moves[open.run.at..].starts_with(way) { { show } }</> },
-                Some(way.len() as u32),
-            )
+            let is_new = !open.run.moves[open.run.at..].starts_with(way);
+            (html! { <>{ verdict("winnable", words) }if is_new { { show } }</> }, Some(way.len() as u32))
         }
     };
     let new = NewLevel::new(&open.files.bundle, &open.run, Level { start: start.clone(), par, ..level.clone() });

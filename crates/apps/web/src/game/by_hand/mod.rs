@@ -27,22 +27,14 @@ use crate::{
     files::{LessonFiles, use_lesson_files, use_names},
     game::{BoardProgram, board::Board},
     lesson::{lesson_loading, run_failed},
-    platform::{
-        Loaded,
-        query::{Query, use_query},
-        use_task, use_title, use_translation,
-    },
-    t,
-    widgets::{
-        Styled,
-        runs::{RunsDialog, fetch_prepared},
-    },
+    platform::{Loaded, Query, set_state, use_query, use_task, use_title, use_translation},
+    widgets::{RunsDialog, Styled, fetch_prepared},
 };
 
 /// Where a run on the board comes from.
 #[derive(Clone, PartialEq)]
 pub enum RunSource {
-    /// See [`Route::Board`](crate::platform::route::Route::Board).
+    /// See [`Route::Board`](crate::platform::Route::Board).
     Site(String),
     /// A file, a link or the browser's storage. In the last case, the run has an ID.
     Json { json: Rc<str>, kept: Option<String> },
@@ -148,14 +140,11 @@ fn ByHand(ByHandProps { files, game, first, kept }: &ByHandProps) -> Html {
         Tab::Verbs => verbs::switches(&open, screen.as_deref()),
         Tab::Level => level::panel(open.clone(), screen.clone()),
     };
-    let setter = overlay.setter();
-    let show = Callback::from(move |overlay| setter.set(overlay));
-    let (on_close, setter) = (show.reform(|()| None), filmed.setter());
+    let show = set_state(&overlay);
+    let on_close = show.reform(|()| None);
     let dialog = overlay.map(|overlay| match overlay {
         Overlay::Runs => html! { <Styled file="details.css"><RunsDialog {on_close} /></Styled> },
-        Overlay::Share => {
-            html! { <ShareRun open={open.clone()} on_frame={move |screen| setter.set(screen)} {on_close} /> }
-        }
+        Overlay::Share => html! { <ShareRun open={open.clone()} on_frame={set_state(&filmed)} {on_close} /> },
     });
     let board = match ((*filmed).clone().or(screen), problem) {
         (_, Some(why)) => html! { <div class="playfield" role="alert"><p>{ say(&why) }</p></div> },

@@ -2,7 +2,7 @@
 
 use std::{rc::Rc, sync::Arc};
 
-use quorum_kernel::Text;
+use quorum_kernel::{CompactSort, Text};
 use quorum_lesson::{
     Bundle, CapturedStep, Lesson, Step, ToolRequest,
     author::{Answer, Work},
@@ -17,8 +17,7 @@ use super::{
 };
 use crate::{
     files::{LessonFiles, delete_draft, draft_ids, load_draft, save_draft},
-    platform::{browser::save_text, on_demand::Task, query::Query, route::Route, site, use_task, use_translation},
-    t,
+    platform::{Query, Route, browser::save_text, on_demand::Task, site, use_task, use_translation},
     teach::{Tools, download_button, with_code},
     widgets::{CopyField, Modal, alert, draw_icon, when_loaded},
 };
@@ -32,9 +31,7 @@ pub(super) fn new_id() -> String {
 pub(super) fn drafts(language: &str) -> Vec<(String, Draft)> {
     let all = draft_ids().into_iter().filter_map(|id| Draft::open(&load_draft(&id)?));
     let mut all = Vec::from_iter(all.map(|draft| (draft.text(language).get(&Spot::Title(String::new())), draft)));
-    quorum_kernel::CompactSort::compact_sort_by_key(&mut all[..], |(title, draft)| {
-        (title.clone(), draft.id().to_owned())
-    });
+    all[..].compact_sort_by_key(|(title, draft)| (title.clone(), draft.id().to_owned()));
     all
 }
 
@@ -157,7 +154,7 @@ pub struct DraftListProps {
 pub fn DraftList(props: &DraftListProps) -> Html {
     let (languages, redraw) = (use_translation().languages, use_force_update());
     let (language, all, original) = (languages.spoken.code.clone(), languages.all.to_vec(), props.original.clone());
-    let edition = crate::platform::query::use_query().edition;
+    let edition = crate::platform::use_query().edition;
     // The list of languages can arrive after the first render.
     let copy = use_task(all.clone(), async move {
         let Some(id) = original else { return Ok(None) };

@@ -7,12 +7,8 @@ use yew::{Classes, Html, html};
 
 use super::{FloorProps, PlacedMove, stakes::is_broken};
 use crate::{
-    board::{
-        art::Expression,
-        seat::{Fault, Seat},
-    },
-    t,
-    timed::run::controls::node_of,
+    board::{Fault, Seat, art::Expression},
+    timed::run::node_of,
 };
 
 /// A node's class, and the words below its name.
@@ -30,18 +26,9 @@ pub fn lineup(floor: &FloorProps, nodes: &[NodeId], note: &dyn Fn(NodeId) -> Not
             NodeStatus::Paused => (Some(Fault::Frozen), t!("screen-frozen")),
             NodeStatus::Up => (None, words),
         };
-        let verbs = PlacedMove::on(&floor.moves, Some(id)).into_iter().collect();
-        Seat {
-            mood,
-            expression,
-            fault,
-            class,
-            line: html! { <span>{ words }</span> },
-            verbs,
-            body: floor.tap_on(id),
-            ..Seat::new(id)
-        }
-        .draw()
+        let (verbs, body) = (PlacedMove::on(&floor.moves, Some(id)).into_iter().collect(), floor.tap_on(id));
+        let line = html! { <span>{ words }</span> };
+        Seat { mood, expression, fault, class, line, verbs, body, ..Seat::new(id) }.draw()
     });
     html! { if !nodes.is_empty() { <div class="lineup">{ for seats }</div> } }
 }

@@ -14,12 +14,7 @@ use super::{
 use crate::{
     board::envelope::Envelope,
     files::own_picture,
-    t,
-    timed::run::{
-        controls::{MESSAGE_VERBS, can_move_letters, is_isolated, is_routine, node_of},
-        is_cut,
-        selection::Selection,
-    },
+    timed::run::{MESSAGE_VERBS, Selection, can_move_letters, is_cut, is_isolated, is_routine, node_of},
     widgets::{draw_icon, draw_picture, on_single_click},
 };
 
@@ -157,11 +152,8 @@ impl<'a> Mail<'a> {
             (_, Some(deliver)) => (t!("board-deliver-to", node = flight.to), None, on_single_click(deliver)),
             (None, None) => {
                 let selection = Selection::Message(flight.id.clone());
-                (
-                    t!("screen-letter-to", node = flight.to),
-                    Some(is_in_hand.to_string()),
-                    on_select.reform(move |_| selection.clone()),
-                )
+                let select = on_select.reform(move |_| selection.clone());
+                (t!("screen-letter-to", node = flight.to), Some(is_in_hand.to_string()), select)
             }
         };
         let about = t!("screen-letter", from = flight.from, to = flight.to, words = envelope.words.as_str());

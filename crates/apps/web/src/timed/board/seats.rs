@@ -17,18 +17,10 @@ use super::{
     stakes::{draw_stake, is_broken},
 };
 use crate::{
-    board::{
-        art::Expression,
-        seat::{Fault, Seat},
-        shelf::Shelf,
-    },
+    board::{Fault, Seat, Shelf, art::Expression},
     files::stake_name,
     platform::Point,
-    t,
-    timed::run::{
-        controls::{node_of, task_of},
-        field_text,
-    },
+    timed::run::{field_text, node_of, task_of},
     widgets::draw_icon,
 };
 

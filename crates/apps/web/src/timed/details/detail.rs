@@ -5,16 +5,15 @@ use yew::{Callback, Html, html};
 
 use super::{
     actions::Actions,
-    panes::{deferred, events_pane, rules_pane, state_pane},
+    panes::{deferred, events_pane, open_view, rules_pane, state_pane, timeline_pane},
     share::Share,
-    view_panes::{open_view, timeline_pane},
 };
 use crate::{
     files::LessonFiles,
     platform::on_demand::on_demand,
     timed::{
         details::views::Axis,
-        run::{Session, controls::picture_of, selection::Variant, state::AppAction},
+        run::{AppAction, Session, Variant, picture_of},
         search::SearchDialog,
         setup::SetupPanel,
         widgets::{help_dialog, keys_dialog},

@@ -2,13 +2,12 @@
 
 use quorum_kernel::NodeId;
 use quorum_scene::{NodeStatus, NodeView, Scene};
-use web_sys::HtmlInputElement;
-use yew::{Callback, Html, NodeRef, SubmitEvent, html};
+use yew::{Callback, Html, html};
 
 use super::tree::state_tree;
 use crate::{
-    t,
-    timed::run::controls::{allowed_actions_text, allows, node_of},
+    platform::submitted_text,
+    timed::run::{allowed_actions_text, allows, node_of},
     widgets::{draw_icon, role_icon, tone_class},
 };
 
@@ -22,7 +21,7 @@ pub fn inspector(scene: &Scene, on_inspect: &Callback<NodeId>, on_action: &Callb
                 <div class="who" role="group" aria-label={t!("node-to-inspect")}>
                     { for scene.nodes.iter().map(|node| node_button(node, chosen, on_inspect)) }
                 </div>
-                if let Some(node) = node { { action_buttons(node, &scene.sample_requests, scene.allowed_verbs(), on_action) } }
+                if let Some(node) = node { { action_buttons(scene, node, on_action) } }
             </section>
             if let Some(inspector) = &scene.inspector {
                 <section aria-labelledby="state-title">
@@ -56,13 +55,8 @@ fn node_button(node: &NodeView, chosen: Option<NodeId>, on_inspect: &Callback<No
     }
 }
 
-fn action_buttons(
-    node: &NodeView,
-    samples: &[String],
-    allowed: Option<&[String]>,
-    on_action: &Callback<String>,
-) -> Html {
-    let id = node.id;
+fn action_buttons(scene: &Scene, node: &NodeView, on_action: &Callback<String>) -> Html {
+    let (id, allowed) = (node.id, scene.allowed_verbs());
     // The key is the button's place, not its action. That way, the focus stays on the button when Crash becomes
     // Restart.
     let act = |place: &str, icon: &'static str, words: String, label: String| {
@@ -103,7 +97,7 @@ fn action_buttons(
             </div>
             if let Some(allowed) = allowed { <p class="cap">{ allowed_actions_text(allowed) }</p> }
             if id.is_client() && node.status == NodeStatus::Up && allows(allowed, "invoke") {
-                { request_form(id, samples, on_action) }
+                { request_form(id, &scene.sample_requests, on_action) }
             }
         </>
     }
@@ -111,23 +105,19 @@ fn action_buttons(
 
 /// The form for a client's request, which can be typed or chosen from samples.
 fn request_form(id: NodeId, samples: &[String], on_action: &Callback<String>) -> Html {
-    let input = NodeRef::default();
-    let send = {
-        let (input, on_action, sample) = (input.clone(), on_action.clone(), samples.first().cloned());
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let typed = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
-            // An empty field shows the first sample.
-            if let Some(request) = Some(typed.trim()).filter(|typed| !typed.is_empty()).or(sample.as_deref()) {
-                on_action.emit(format!("invoke {id} {request}"));
-            }
+    let (on_action, sample) = (on_action.clone(), samples.first().cloned());
+    let send = move |event| {
+        let typed = submitted_text(event);
+        // An empty field shows the first sample.
+        if let Some(request) = Some(typed.trim()).filter(|typed| !typed.is_empty()).or(sample.as_deref()) {
+            on_action.emit(format!("invoke {id} {request}"));
         }
     };
     let list = format!("samples-{id}");
     html! {
         <form key={id.to_string()} class="request" onsubmit={send}>
             <label><span class="sr">{ t!("request-of", node = id) }</span>
-                <input ref={input} class="mono" list={list.clone()} autocomplete="off"
+                <input class="mono" list={list.clone()} autocomplete="off"
                     placeholder={samples.first().cloned()} />
             </label>
             <datalist id={list}>{ for samples.iter().map(|sample| html! { <option value={sample.clone()} /> }) }</datalist>

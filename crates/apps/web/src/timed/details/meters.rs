@@ -3,8 +3,6 @@
 use quorum_scene::{CallCost, Meters, i18n::say};
 use yew::{Html, html};
 
-use crate::t;
-
 /// Longer times are shown in seconds.
 const LONG_US: u64 = 10_000_000;
 
@@ -13,11 +11,8 @@ pub fn meter_row(meters: &Meters) -> Html {
     let figure = |value: u32, words: String, title: String| {
         html! { <div {title}><b>{ t!("plain-number", n = value) }</b><span>{ words }</span></div> }
     };
-    let elapsed = if meters.elapsed_us < LONG_US {
-        t!("elapsed-ms", us = meters.elapsed_us)
-    } else {
-        t!("elapsed-s", us = meters.elapsed_us)
-    };
+    let us = meters.elapsed_us;
+    let elapsed = if us < LONG_US { t!("elapsed-ms", us = us) } else { t!("elapsed-s", us = us) };
     let (number, unit) = elapsed.split_once(' ').unwrap_or((&elapsed, ""));
     html! {
         <section aria-labelledby="meters-title">

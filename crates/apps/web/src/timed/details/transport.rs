@@ -2,17 +2,12 @@
 
 use quorum_kernel::Text;
 use quorum_scene::{Command, Scene, i18n};
-use web_sys::HtmlSelectElement;
-use yew::{Callback, Event, Html, NodeRef, Properties, TargetCast, component, html};
+use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
-    t,
+    platform::chosen_index,
     timed::{
-        run::{
-            Painters, RunProps, Session,
-            state::{REAL_TIME, SPEED_START, SPEEDS},
-            use_painters, write,
-        },
+        run::{Painters, REAL_TIME, RunProps, SPEED_START, SPEEDS, Session, use_painters},
         widgets::SeedButton,
     },
     widgets::draw_icon,
@@ -58,9 +53,7 @@ pub fn Transport(RunProps { session, scene }: &RunProps) -> Html {
 
 /// The virtual time, updated in every frame, and the position of the cursor.
 fn clock_face(scene: &Scene, painters: &mut Painters) -> Html {
-    let face = NodeRef::default();
-    let painted = face.clone();
-    painters.add(move |now_us| write(&painted, &i18n::time(now_us as i64)));
+    let face = painters.text(|now_us| i18n::time(now_us as i64));
     let clock = &scene.clock;
     let branch = scene.timeline.branches.iter().find(|branch| branch.id == clock.branch);
     let letter = branch.map_or("", |branch| &branch.letter);
@@ -86,10 +79,7 @@ struct SpeedMenuProps {
 #[component]
 fn SpeedMenu(SpeedMenuProps { speed, on_speed }: &SpeedMenuProps) -> Html {
     crate::platform::use_translation();
-    let choose = on_speed.reform(|event: Event| {
-        let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        usize::try_from(chosen).ok().and_then(|place| SPEEDS.get(place)).copied().unwrap_or(SPEED_START)
-    });
+    let choose = on_speed.reform(|event| SPEEDS.get(chosen_index(event)).copied().unwrap_or(SPEED_START));
     html! {
         <label class="speed">
             <span class="word">{ t!("speed") }</span>

@@ -12,7 +12,6 @@ mod warm_up;
 
 use std::rc::Rc;
 
-use quorum_lesson::BoardRun;
 use quorum_scene::{Command, Recording};
 use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
 
@@ -24,22 +23,11 @@ use super::{
     screen::{Drawer, bar_between_scenes, open_tab, screen_root, use_cards, waiting_stage},
 };
 use crate::{
-    files::{Captions, use_lesson_files, use_names_of},
-    lesson::lesson_loading,
-    platform::{
-        Loaded,
-        query::{Layout, Query, use_query},
-        use_stable, use_title,
-    },
-    t,
+    files::Captions,
+    lesson::WithCast,
+    platform::{Layout, Query, set_state, use_query, use_stable, use_title},
     timed::{
-        run::{
-            Session,
-            playback::Clip,
-            selection::Variant,
-            state::{AppAction, Tab},
-            use_inspected_node, use_keys, use_session,
-        },
+        run::{AppAction, Clip, Session, Tab, Variant, use_inspected_node, use_keys, use_session},
         setup::default_scenario,
     },
     widgets::{Styled, draw_code, replaced_toast, toast},
@@ -63,32 +51,15 @@ pub fn TimedPage(props: &TimedPageProps) -> Html {
     let layout = use_state_eq(|| addressed.layout);
     let (code, review) = use_review(props.run.clone());
     use_title(&t!("sandbox"));
-    let on_layout = layout.setter();
     let board = use_memo(props.run.clone(), |json| Captions::read(json.as_deref()?, 0).board?.run());
     let page = review.unwrap_or_else(|| html! {
         <ContextProvider<Query> context={Query { layout: *layout, event: addressed.event, by_hand: addressed.by_hand, ..Query::default() }}>
-            <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} kept={props.kept.clone()} {code} on_layout={move |layout| on_layout.set(layout)} />
+            <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} kept={props.kept.clone()} {code} on_layout={set_state(&layout)} />
         </ContextProvider<Query>>
     });
-    match &*board {
-        Some(run) => html! { <WithCast run={run.clone()} {page} /> },
-        None => page,
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct WithCastProps {
-    run: BoardRun,
-    page: Html,
-}
-
-/// Shows a page with the names and pictures of a run's game. If that can't be loaded, the nodes have their IDs.
-#[component]
-fn WithCast(WithCastProps { run, page }: &WithCastProps) -> Html {
-    crate::platform::use_translation();
-    let files = use_lesson_files(&run.lesson, Query { edition: Some(run.edition), ..Query::default() });
-    use_names_of(if let Loaded::Ready(files) = &files { Some(files) } else { None }, Some(run.step.clone()));
-    if matches!(files, Loaded::Loading) { lesson_loading() } else { page.clone() }
+    let Some(run) = &*board else { return page };
+    let wanted = Query { edition: Some(run.edition), step: Some(run.step.clone()), ..Query::default() };
+    html! { <WithCast lesson={run.lesson.clone()} {wanted}>{ page }</WithCast> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -124,8 +95,8 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
     use_effect_with((), move |()| dispatch.dispatch(AppAction::Captions(captions.unwrap_or_default())));
     let is_ready = use_warm_up(&session, run.is_none(), clip.map(|clip| clip.from).or(event), by_hand);
     let is_lost = use_keeping(&session, kept.clone(), recorded, is_ready && !layout.is_embedded());
-    let (on_open, chosen) = (use_stable(session.callback(Session::run_cluster)), variant.setter());
-    let on_variant = use_stable(Callback::from(move |variant| chosen.set(Some(variant))));
+    let on_open = use_stable(session.callback(Session::run_cluster));
+    let on_variant = use_stable(set_state(&variant).reform(Some));
     let (state, scene) = (&session.state, session.scene().filter(|_| is_ready));
     let tab = scene.as_ref().filter(|_| state.shows_details()).map(|scene| open_tab(scene, false, state.tab));
     let content = match &scene {
@@ -145,7 +116,7 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
                 <>{ content }</>
                 if let Some((scene, tab)) = scene.clone().zip(tab) { <Drawer session={session.clone()} {scene} {tab} {setup} /> }
             </main>
-            { toast(state.problem.as_ref().filter(|_| scene.is_some()), &session.dispatching(AppAction::Dismiss)) }
+            { toast(state.problem.as_ref().filter(|_| scene.is_some()).map(|it| &it.text), &session.dispatching(AppAction::Dismiss)) }
             if state.replaced && state.problem.is_none() {
                 { replaced_toast(&session.callback(|session, ()| session.reopen()), &session.dispatching(AppAction::Replaced(false))) }
             }

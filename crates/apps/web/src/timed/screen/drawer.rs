@@ -12,18 +12,12 @@ use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 use super::super::details::Detail;
 use crate::{
     lesson::ProseRenderer,
-    platform::focus,
-    t,
+    platform::{focus, focus_on},
     timed::{
         board::has_own_drawing,
         details::views::use_axis,
         lesson::draw_recap,
-        run::{
-            Session,
-            controls::{has_answer, picture, puzzle_of},
-            state::{AppAction, Tab},
-        },
-        widgets::focus_on,
+        run::{AppAction, Session, Tab, has_answer, picture, puzzle_of},
     },
     widgets::{Styled, draw_icon},
 };

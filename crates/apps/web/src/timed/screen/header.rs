@@ -8,14 +8,10 @@ use super::chrome::details_button;
 use crate::{
     files::LessonFiles,
     lesson::{LessonBar, menu_item, menu_step},
-    platform::{
-        query::{Layout, use_query},
-        use_translation,
-    },
-    t,
+    platform::{Layout, use_query, use_translation},
     timed::{
         lesson::has_card,
-        run::{Session, state::Dialog},
+        run::{Dialog, Session},
     },
     widgets::draw_icon,
 };
@@ -50,16 +46,15 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
     let stepped = lesson.filter(|_| layout != Layout::EmbedStep);
     let news: Vec<&String> = notices.iter().filter(|notice| !dismissed.contains(notice)).collect();
     let (dismiss, all) = (dismissed.setter(), notices.clone());
+    let bars = |lesson: &LessonView| {
+        step_bar(lesson, Part::around(&files.lesson, lesson.step), props.has_ended, is_unlocked, &props.go_to)
+    };
     let bar = LessonBar {
         files,
         query: &query,
         step: session.step_id(),
         title: if layout == Layout::Preview { t!("editor-preview-about") } else { files.prose.title.clone() },
-        steps: stepped
-            .map(|lesson| {
-                step_bar(lesson, Part::around(&files.lesson, lesson.step), props.has_ended, is_unlocked, &props.go_to)
-            })
-            .unwrap_or_default(),
+        steps: stepped.map(bars).unwrap_or_default(),
         tool: details_button(session, if has_card(&files.prose) { t!("protocol-yours") } else { t!("screen-drawer") }),
         items: html! {
             <>
@@ -140,9 +135,7 @@ mod tests {
 
     #[test]
     fn steps_open_one_after_another() {
-        assert_eq!(
-            [0, 1, 2, 3].map(|index| is_reachable(&[true, false, false, true], index)),
-            [true, true, false, true]
-        );
+        let reachable = [0, 1, 2, 3].map(|index| is_reachable(&[true, false, false, true], index));
+        assert_eq!(reachable, [true, true, false, true]);
     }
 }

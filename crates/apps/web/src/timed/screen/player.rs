@@ -19,12 +19,8 @@ use super::{
 };
 use crate::{
     lesson::ProseRenderer,
-    platform::query::Layout,
-    t,
-    timed::{
-        run::{SearchState, Session, controls::in_hand, selection::Selection},
-        widgets::focus_on,
-    },
+    platform::{Layout, focus_on},
+    timed::run::{SearchState, Selection, Session, in_hand},
 };
 
 #[derive(Properties, PartialEq)]

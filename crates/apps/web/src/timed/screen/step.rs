@@ -12,7 +12,7 @@ use yew::{
 };
 
 use super::{
-    super::panels::{tab_bar, violation_text},
+    super::panels::tab_bar,
     lecture::Stop,
     moves::Place,
     player::{Player, StepProps, Surroundings},
@@ -21,19 +21,10 @@ use super::{
     stage::{Stage, use_subjects},
 };
 use crate::{
-    platform::{
-        query::use_query,
-        typography::{columns, word_count},
-    },
-    t,
+    platform::{columns, use_query, word_count},
     timed::{
         board::FloorProps,
-        run::{
-            Session,
-            controls::{answer_nodes, is_free_play, puzzle_of, task_of},
-            selection::Selection,
-            state::Pane,
-        },
+        run::{Pane, Selection, Session, answer_nodes, is_free_play, puzzle_of, task_of},
         widgets::{StoryCaption, draw_dials},
     },
 };
@@ -100,9 +91,8 @@ fn use_wrong_answers(scene: &Scene) -> Vec<String> {
 fn use_news_in_view(news: &NodeRef, content: impl PartialEq + 'static) {
     let news = news.clone();
     use_effect_with(content, move |_| {
-        if let Some((news, Some(story))) = news.cast::<HtmlElement>().map(|news| (news.clone(), news.parent_element()))
-        {
-            story.set_scroll_top(news.offset_top());
+        if let Some(news) = news.cast::<HtmlElement>() {
+            news.parent_element().inspect(|story| story.set_scroll_top(news.offset_top()));
         }
     });
 }
@@ -123,8 +113,7 @@ pub fn StepView(props: &StepProps) -> Html {
     let moment = scene.lesson.as_ref().map(|lesson| (scene.clock.event, scene.clock.now_us, lesson.task.clone()));
     let bookmark = bookmarks.iter().find(|(marked, ..)| *marked == step);
     let reading = bookmark.filter(|(_, at, _)| at.is_none() || *at == moment).map(|(.., reading)| reading.clone());
-    let wrong_answers = use_wrong_answers(scene);
-    let reading = reading.unwrap_or_default();
+    let (reading, wrong_answers) = (reading.unwrap_or_default(), use_wrong_answers(scene));
     let (returning, setter, bookmark) = (session.clone(), bookmarks.setter(), bookmark.cloned());
     let on_return = Callback::from(move |stop: Stop| {
         stop.restore(&returning);
@@ -207,7 +196,7 @@ impl Player<'_> {
                 <>{ for self.props.workshop.clone() }</>
                 if self.props.workshop.is_some() {
                     if let Some(broke) = scene.broke.as_ref().filter(|_| !is_playing) {
-                        <div class="story" role="status"><p class="lost-ink">{ violation_text(broke) }</p></div>
+                        <div class="story" role="status"><p class="lost-ink">{ t!("broke-here", property = broke.property.clone(), detail = broke.detail.clone()) }</p></div>
                     } else {
                         <StoryCaption scene={self.props.scene.clone()} playing={is_playing} />
                     }

@@ -4,7 +4,6 @@ use quorum_lesson::prose::Block;
 use quorum_scene::{FixStatus, PropertyMode, TaskView};
 
 use super::script::{Heading, Next, Script, Situation, paragraph, sentences, task};
-use crate::t;
 
 impl Situation<'_> {
     pub fn trial(self, chosen: &str, status: FixStatus) -> Script {
@@ -47,10 +46,8 @@ impl Situation<'_> {
                 // In a lesson that invents a protocol, the next puzzle breaks every rule but the last.
                 let last_rule = self.prose.sections.iter().rfind(|section| !section.rule.is_empty());
                 let is_draft = !self.section.rule.is_empty() && last_rule != Some(self.section);
-                self.success(
-                    if is_draft { t!("fix-holds-so-far") } else { t!("fix-holds") },
-                    [self.why(chosen), vec![paragraph(searched)]].concat(),
-                )
+                let heading = if is_draft { t!("fix-holds-so-far") } else { t!("fix-holds") };
+                self.success(heading, [self.why(chosen), vec![paragraph(searched)]].concat())
             }
         }
     }

@@ -1,10 +1,12 @@
 //! The seed of the run: the reader can see it, type another one, or draw a new one.
 
-use web_sys::{HtmlInputElement, KeyboardEvent, MouseEvent};
-use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_effect_with, use_node_ref, use_state_eq};
+use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_with, use_node_ref, use_state_eq};
 
-use super::focus_on;
-use crate::{t, widgets::draw_icon};
+use super::{Popover, use_popover};
+use crate::{
+    platform::{browser::select_text, submitted_text},
+    widgets::draw_icon,
+};
 
 #[derive(Properties, PartialEq)]
 pub struct SeedButtonProps {
@@ -18,69 +20,34 @@ pub struct SeedButtonProps {
 #[component]
 pub fn SeedButton(props: &SeedButtonProps) -> Html {
     crate::platform::use_translation();
-    let open = use_state_eq(|| false);
-    let wrong = use_state_eq(|| false);
-    let button = use_node_ref();
-    let input = use_node_ref();
-    {
-        let input = input.clone();
-        use_effect_with(*open, move |open| {
-            if let Some(input) = input.cast::<HtmlInputElement>().filter(|_| *open) {
-                let _unfocused = input.focus();
-                input.select();
-            }
-        });
-    }
-    let close = {
-        let (open, wrong, button) = (open.clone(), wrong.clone(), button.clone());
-        Callback::from(move |()| {
-            open.set(false);
-            wrong.set(false);
-            focus_on(&button);
-        })
-    };
-    let reset = {
-        let (close, on_reset) = (close.clone(), props.on_reset.clone());
-        Callback::from(move |seed: String| {
-            close.emit(());
-            on_reset.emit(seed);
-        })
-    };
-    let submit = {
-        let (input, wrong, reset) = (input.clone(), wrong.clone(), reset.clone());
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let typed = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
-            match typed.trim().parse::<u64>() {
-                Ok(seed) => reset.emit(seed.to_string()),
-                Err(_) => wrong.set(true),
-            }
-        }
-    };
-    let escape = {
-        let close = close.clone();
-        move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
-                event.prevent_default();
-                close.emit(());
-            }
-        }
-    };
-    let toggle = {
-        let open = open.clone();
-        move |_| open.set(!*open)
+    let Popover { is_open, button, toggle, close, on_escape } = use_popover();
+    let (wrong, input) = (use_state_eq(|| false), use_node_ref());
+    let (field, setter) = (input.clone(), wrong.setter());
+    // The field only exists while the panel is open.
+    use_effect_with(is_open, move |_| {
+        setter.set(false);
+        select_text(field.get());
+    });
+    let (closing, on_reset) = (close.clone(), props.on_reset.clone());
+    let reset = Callback::from(move |seed: String| {
+        closing.emit(());
+        on_reset.emit(seed);
+    });
+    let (accept, setter) = (reset.clone(), wrong.setter());
+    let submit = move |event| match submitted_text(event).trim().parse::<u64>() {
+        Ok(seed) => accept.emit(seed.to_string()),
+        Err(_) => setter.set(true),
     };
     let same = props.seed.clone();
     let restart = |action: &'static str, icon: &str, words: String, onclick: Callback<MouseEvent>| {
         html! { <button type="button" class="btn small" data-action={action} {onclick}>{ draw_icon(icon) }{ words }</button> }
     };
     html! {
-        <div class="seed" onkeydown={escape}>
-            <button ref={button} class="btn small" data-action="seed" aria-haspopup="dialog" aria-expanded={open.to_string()}
-                onclick={toggle}>
+        <div class="seed" onkeydown={on_escape}>
+            <button ref={button} class="btn small" data-action="seed" aria-haspopup="dialog" aria-expanded={is_open.to_string()} onclick={toggle}>
                 { draw_icon("seed") }<span class="word">{ t!("seed") }</span><span class="mono">{ &props.seed }</span>
             </button>
-            if *open {
+            if is_open {
                 <div class="veil" onclick={close.reform(|_| ())} />
                 <form class="popover" role="dialog" aria-label={t!("seed-title")} onsubmit={submit} novalidate=true>
                     <p>{ t!("seed-words") }</p>

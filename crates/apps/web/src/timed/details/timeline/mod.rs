@@ -1,21 +1,19 @@
 //! The timeline: the run's branches over virtual time, with a mark for each event and a cursor to drag.
 
 mod branch_rows;
-mod past;
 
 use std::rc::Rc;
 
 use branch_rows::{BranchRows, LINE, ROW, TONES, marks};
-use past::draw_past;
-use quorum_scene::{BranchView, Command, Scene, i18n};
+use quorum_kernel::inspect::Tone;
+use quorum_scene::{BranchView, CausalPastView, Command, MarkView, Scene, i18n};
 use web_sys::{Element, PointerEvent, WheelEvent};
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref};
 
 use super::views::{Axis, Scale, draw_axis};
 use crate::{
     platform::use_width,
-    t,
-    timed::run::{Painters, set, use_painters},
+    timed::run::{Painters, use_painters},
     widgets::tone_class,
 };
 
@@ -36,25 +34,20 @@ const CHAR_PX: f64 = 6.2;
 #[component]
 pub fn TimelineView(props: &TimelineViewProps) -> Html {
     crate::platform::use_translation();
-    let scene = &props.scene;
+    let TimelineViewProps { scene, axis, on_jump } = props;
     let (timeline, clock) = (&scene.timeline, &scene.clock);
     let place = use_node_ref();
     let width = use_width(&place, 600.0);
-    let axis = &props.axis;
     let scale = axis.scale(scene, width);
     let rows = BranchRows::new(timeline, clock.branch);
     let cursor_row = rows.row_at(clock.now_us);
-    let cursor = NodeRef::default();
-    let painted = cursor.clone();
     let mut painters = Painters::default();
-    painters.add(move |now_us| {
-        let x = scale.x(now_us).clamp(-20.0, scale.width);
-        set(&painted, "transform", &format!("translate({x:.1} 0)"));
-    });
+    let x = move |now_us| scale.x(now_us).clamp(-20.0, scale.width);
+    let cursor = painters.attribute("transform", move |now_us| format!("translate({:.1} 0)", x(now_us)));
     use_painters(painters);
     use_row_in_view(&place, cursor_row);
     let height = timeline.branches.len() as f64 * ROW + 4.0;
-    let scrub = scrubber(scene, scale, &place, props.on_jump.clone());
+    let scrub = scrubber(scene, scale, &place, on_jump.clone());
     let zooming = axis.clone();
     let on_zoom = Callback::from(move |span| zooming.zoom_to(span));
     let zoom_to = |span: u64| on_zoom.reform(move |_| span);
@@ -78,7 +71,7 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
                         aria-valuetext={value} />
                 </div>
                 <div class="branches" role="group" aria-label={t!("branches")}>
-                    { for timeline.branches.iter().map(|branch| branch_button(branch, clock.branch, &props.on_jump)) }
+                    { for timeline.branches.iter().map(|branch| branch_button(branch, clock.branch, on_jump)) }
                 </div>
             </div>
             <div class="axis" onwheel={on_wheel}>
@@ -122,10 +115,8 @@ fn scrubber(scene: &Rc<Scene>, scale: Scale, place: &NodeRef, on_jump: Callback<
         if down {
             let _not_captured = rows.set_pointer_capture(event.pointer_id());
             let row = ((f64::from(event.client_y()) - bounds.top()) / ROW).max(0.0) as usize;
-            let other =
-                scene.timeline.branches.get(row).filter(|branch| {
-                    branch.id != scene.clock.branch && to_us > branch.from_us && to_us <= branch.to_us
-                });
+            let is_hit = |it: &&BranchView| it.id != scene.clock.branch && to_us > it.from_us && to_us <= it.to_us;
+            let other = scene.timeline.branches.get(row).filter(is_hit);
             // The current run includes the start of its parent branches. A press there doesn't switch branches.
             let on_run = BranchRows::new(&scene.timeline, scene.clock.branch).shared_until(row);
             if let Some(branch) = other.filter(|_| on_run.is_none_or(|until| to_us > until)) {
@@ -224,7 +215,7 @@ fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
         let ends = era.to_us.map_or(f64::INFINITY, |to_us| scale.x(to_us as f64));
         let start = scale.x(era.from_us as f64);
         let description = i18n::say(&era.words);
-        let long = crate::platform::typography::columns(&description) as f64 * CHAR_PX;
+        let long = crate::platform::columns(&description) as f64 * CHAR_PX;
         // If an era began before the visible part, its name is at the left edge.
         let x = start.max(2.0);
         let other_row = era.to_us.is_some_and(|to_us| rows.row_at(to_us) != rows.row_at(era.from_us));
@@ -246,4 +237,27 @@ fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
         });
     }
     drawn
+}
+
+/// Draws the marks of an event's causal past, and a ring around that event. They stand out, because all others are faded.
+fn draw_past(why: &CausalPastView, rows: &BranchRows<'_>, scale: &Scale) -> Html {
+    let shown = |us: u64| Some(scale.x(us as f64)).filter(|x| (0.0..=scale.width).contains(x));
+    let place = |mark: &MarkView| Some((shown(mark.time_us)?, BranchRows::y(rows.row_at(mark.time_us))));
+    let path = |tone: Option<Tone>| -> String {
+        let marks = why.marks.iter().filter(|mark| mark.tone == tone && !mark.is_manual).filter_map(place);
+        marks.map(|(x, y)| format!("M{x:.1} {:.1}v14", y - 7.0)).collect()
+    };
+    let manual_marks: String = (why.marks.iter().filter(|mark| mark.is_manual).filter_map(place))
+        .map(|(x, y)| format!("M{x:.1} {:.1}l5.5 5.5-5.5 5.5-5.5-5.5z", y - 5.5))
+        .collect();
+    html! {
+        <g class="past" data-past={why.marks.len().to_string()}>
+            <path class="marks plain" d={path(None)} />
+            { for TONES.iter().map(|tone| html! { <path class={format!("marks {}", tone_class(*tone))} d={path(Some(*tone))} /> }) }
+            <path class="by-hand" d={manual_marks} />
+            if let Some(x) = shown(why.time_us) {
+                <circle class="effect" cx={format!("{x:.1}")} cy={format!("{:.1}", BranchRows::y(rows.row_at(why.time_us)))} r="7.5" />
+            }
+        </g>
+    }
 }

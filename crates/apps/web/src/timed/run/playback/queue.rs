@@ -16,10 +16,7 @@ use super::{
 };
 use crate::{
     platform::browser,
-    timed::run::{
-        engine::EngineClient,
-        state::{AppAction, AppState},
-    },
+    timed::run::{AppAction, AppState, engine::EngineClient},
 };
 
 /// Commands for the engine, which answers them one at a time and in order.
@@ -50,7 +47,7 @@ pub enum Recipient {
 
 impl PartialEq for CommandQueue {
     fn eq(&self, other: &Self) -> bool {
-        self.engine == other.engine
+        std::ptr::eq(self, other)
     }
 }
 
@@ -118,10 +115,8 @@ impl CommandQueue {
     }
 
     fn is_action_waiting(&self) -> bool {
-        self.waiting
-            .borrow()
-            .iter()
-            .any(|queued| matches!(queued, (Command::Act { .. } | Command::Go, Recipient::Page)))
+        let is_action = |queued: &QueuedCommand| matches!(queued, (Command::Act { .. } | Command::Go, Recipient::Page));
+        self.waiting.borrow().iter().any(is_action)
     }
 
     fn show(&self, answer: Answer) {

@@ -5,7 +5,6 @@
 
 mod causality;
 mod controls;
-mod cuts;
 mod event_mark;
 mod labels;
 mod marks;
@@ -32,13 +31,7 @@ use self::{
 };
 use crate::{
     platform::{browser, use_size, use_width},
-    t,
-    timed::run::{
-        Deferred, Painters, Session,
-        playback::{Frames, Turn},
-        state::Motion,
-        use_painters,
-    },
+    timed::run::{Deferred, Frames, Motion, Painters, Session, Turn, use_painters},
 };
 
 #[derive(Properties, PartialEq)]
@@ -62,10 +55,8 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
     let on_options = session.callback(|session, options| session.ask_here(Command::Diagram(options)));
     let (shows_cursor, on_scroll) = use_scrolling(&view, diagram, &scene.clock, &on_options);
     let on_export = exporter(session, scene, &area);
-    let on_zoom = {
-        let view = view.clone();
-        Callback::from(move |factor| view.zoom_by(factor, None))
-    };
+    let zooming = view.clone();
+    let on_zoom = Callback::from(move |factor| zooming.zoom_by(factor, None));
 
     let draw_tools = {
         let (scene, diagram) = (scene.clone(), diagram.clone());
