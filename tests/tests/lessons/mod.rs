@@ -16,6 +16,7 @@ mod board_raft_at_work;
 mod board_replicas;
 mod board_runs;
 mod board_saga;
+mod board_zookeeper;
 mod boards;
 mod budget;
 mod capture;

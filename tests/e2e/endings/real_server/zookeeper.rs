@@ -10,6 +10,7 @@ pub const CHECKS: &[Check] = &[
     ("consensus-compared", shows_the_role),
     ("zookeeper-guarantees", only_writes_version_0),
     ("zookeeper-watches", reports_a_change),
+    ("zookeeper-at-work", reports_a_change),
     ("zookeeper-lock", puts_an_id_into_the_name),
     ("zab-primary-order", shows_the_epoch),
     ("zab-is-not-an-election", an_empty_server_does_not_vote),

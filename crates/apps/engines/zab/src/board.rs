@@ -1,4 +1,4 @@
-//! The program that plays this family's games on the board.
+//! The program that plays Zab's games on the board.
 
 fn main() {
     quorum_engine::board::serve::<quorum_zab::zab::Zab>();

@@ -1,7 +1,9 @@
 //! The program that searches, checks lessons and grades for this family in the page.
 
+use quorum_board::AnyBoard;
+use quorum_zab::{Family, zab::Zab, zookeeper::ZooKeeper};
+
 fn main() {
-    quorum_engine::search::serve_with_board::<quorum_zab::Family, quorum_zab::zab::Zab>(
-        quorum_zab::Family::searcher().into(),
-    );
+    let jobs = quorum_jobs::Jobs::from(Family::searcher()).with_board(AnyBoard::of::<Zab>());
+    quorum_engine::search::serve_with_board::<Family, ZooKeeper>(jobs);
 }

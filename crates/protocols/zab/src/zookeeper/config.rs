@@ -3,10 +3,14 @@
 use quorum_common::coordination::counter;
 use quorum_kernel::{BadChoice, Choice, Members, NodeId, Setting};
 
+use super::cases::Cases;
 use crate::zab;
 
 /// See [`Config::ttl`].
-const TTL: Setting = Setting { id: "ttl", default: 600, min: 150, max: 60_000 };
+const TTL: Setting = Setting { id: "ttl", default: 600, min: 3, max: 60_000 };
+
+/// The longest session timeout that a board shows on a clock.
+const FEW_TICKS: u32 = 20;
 
 /// The settings that people can change, besides the size.
 pub const SETTINGS: &[Setting] = &[TTL, counter::PRESENT, counter::FENCING, counter::WORK];
@@ -20,6 +24,7 @@ pub struct Config {
     pub counter: counter::Config,
     /// The session timeout.
     pub ttl: u32,
+    pub cases: Cases,
     pub bugs: Bugs,
 }
 
@@ -34,20 +39,30 @@ pub struct Bugs {
     pub retries_create: bool,
     /// A server accepts a client that has seen more transactions than it has.
     pub accepts_newer_client: bool,
-    /// After a lost connection, the lock recipe only checks whether the queue's last znode is its own.
-    pub checks_only_last: bool,
+    /// A client takes the lock as soon as its predecessor's znode is gone.
+    pub trusts_event: bool,
 }
 
 impl Config {
     /// The correct cluster for the chosen size and settings.
     pub fn correct(choice: &Choice) -> Result<Self, BadChoice> {
-        Ok(Self {
+        let mut config = Self {
             members: Members { servers: choice.servers, clients: choice.clients },
             zab: zab::Config::new(counter::Config::chosen(choice)?.others(), choice.clients),
             counter: counter::Config::chosen(choice)?,
             ttl: TTL.of(&choice.options)?,
+            cases: Cases::of(&choice.options),
             bugs: Bugs::default(),
-        })
+        };
+        if config.has_few_ticks() {
+            config.zab.decide = 0;
+        }
+        Ok(config)
+    }
+
+    /// Whether a tick stands for a second. Then electing a leader and reconnecting take less than a tick.
+    pub fn has_few_ticks(&self) -> bool {
+        self.ttl <= FEW_TICKS
     }
 
     /// The ensemble's next server after the one with this number. After the last one comes the first.

@@ -12,6 +12,7 @@
 //!   parent, which counts the children that were created in it.
 //! - `server.rs` serves clients (§4.4). Connecting includes a `sync`.
 //! - `client/` keeps a session alive, and has the lock recipe (§2.4). An election is the same recipe in `/election`.
+//! - `cases.rs` has the other ways to use ZooKeeper that a game can choose.
 //!
 //! After a lost connection, the recipe looks for its znode. That's only safe if the old `create` can't arrive after the
 //! lookup. So the leader remembers each session's newest connection, and drops writes from older ones.
@@ -35,6 +36,7 @@
 //! - `/lock` and `/election` exist from the start, and only the recipes can write there.
 
 mod api;
+mod cases;
 mod client;
 mod config;
 mod endurance;

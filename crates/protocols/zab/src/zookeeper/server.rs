@@ -18,7 +18,8 @@ use serde::Serialize;
 
 use super::{
     ZooKeeper,
-    api::{Event, Op, Outcome, Watch},
+    api::{Change, Event, Op, Outcome, Watch, Watched},
+    cases::Renewal,
     config::Config,
     message::{ConnectionId, Message, Note, Timer},
     tree::{Applied, Command, Tree},
@@ -255,9 +256,20 @@ impl Handler<'_, '_, ZooKeeper, Server> {
             self.state.clients.remove(&client);
             return self.fx.send(client, Message::Expired(id));
         }
-        let missed: BTreeSet<Event> =
-            connection.watches.iter().filter_map(|watch| tree.missed(watch, seen)).compact_collect();
-        connection.watches.retain(|watch| !missed.iter().any(|event| watch.is_fired_by(event)));
+        let renewal = |watch: &Watch| self.config.cases.renewal(tree.missed(watch, seen));
+        let event = |watch: &Watch| match (renewal(watch), tree.missed(watch, seen)) {
+            (Some(Renewal::Forget | Renewal::Keep), _) => None,
+            (Some(Renewal::Fire), None) => {
+                let is_list = watch.watched == Watched::Children;
+                let change = if is_list { Change::ChildrenChanged } else { Change::DataChanged };
+                Some(Event { change, path: watch.path.clone() })
+            }
+            (_, missed) => missed,
+        };
+        let missed: BTreeSet<Event> = connection.watches.iter().filter_map(event).compact_collect();
+        connection.watches.retain(|watch| {
+            renewal(watch) != Some(Renewal::Forget) && !missed.iter().any(|event| watch.is_fired_by(event))
+        });
         self.fx.send(client, Message::Connected { connection: id, missed });
     }
 

@@ -2,6 +2,7 @@
 
 mod board;
 pub mod describe;
+pub mod election;
 mod picture;
 mod play;
 pub mod predicate;

@@ -9,13 +9,11 @@ use quorum_common::{client::running, machine::Command};
 use quorum_kernel::{Effect, Kinds, NodeId, Protocol, Text, TraceEvent, World, text};
 
 use super::{
+    election::Election,
     remarks,
     table::{self, amount, balance, era, server, thing},
 };
-use crate::zab::{
-    LeaderPhase, Leading, Looking, Message, Role, Server, SettledVote, State, Sync, Timer, Txn, Write, Zab,
-    spec::explain,
-};
+use crate::zab::{LeaderPhase, Message, Role, State, Sync, Timer, Txn, Write, Zab, spec::explain};
 
 impl Playable for Zab {
     const LETTERS: &'static [&'static str] = &[
@@ -58,18 +56,7 @@ impl Playable for Zab {
     }
 
     fn due_timer(world: &World<Self>, node: NodeId) -> Option<Timer> {
-        let is_deciding = |node| world.timers(node).any(|timer| *timer == Timer::Decide);
-        if is_deciding(node) {
-            return Some(Timer::Decide);
-        }
-        let own = server(world, node)?;
-        let is_stuck = match &own.role {
-            Role::Looking(looking) => is_out_of_touch(world, node, own, looking),
-            Role::Leading(leading) => is_deserted(world, node, leading),
-            Role::Following(_) => false,
-        };
-        // A winner's voters only follow it once they have decided too.
-        (is_stuck && !running(world).any(|(id, ..)| is_deciding(id))).then_some(Timer::Patience)
+        Election { world, server, decide: Timer::Decide, quorum: world.config().quorum() }.due_timer(node)
     }
 
     fn step_words(effect: &Effect<Self>) -> Option<(String, Text)> {
@@ -171,29 +158,4 @@ impl Playable for Zab {
 
 fn is_primary(world: &World<Zab>, node: NodeId) -> bool {
     server(world, node).is_some_and(|server| server.leader(node) == Some(node))
-}
-
-/// Whether an elected server has too few followers left, even with those that it hasn't heard from yet.
-fn is_deserted(world: &World<Zab>, node: NodeId, leading: &Leading) -> bool {
-    let follows = |id: &NodeId| {
-        leading.learners.contains_key(id)
-            || server(world, *id).is_some_and(|peer| matches!(&peer.role, Role::Following(it) if it.leader == node))
-    };
-    world.members().server_ids().filter(follows).count() + 1 < world.config().quorum()
-}
-
-/// Whether a server that looks for a leader would get anywhere by sending its vote again: a peer has missed the vote, or
-/// has found a leader since it last answered.
-fn is_out_of_touch(world: &World<Zab>, node: NodeId, own: &Server, looking: &Looking) -> bool {
-    let is_clear = |from, to| !world.is_cut(from, to) && world.in_flight().all(|it| (it.from, it.to) != (from, to));
-    running(world).filter(|(id, ..)| *id != node).any(|(id, _, peer)| {
-        let is_informed = match &peer.role {
-            Role::Looking(theirs) => peer.round == own.round && theirs.votes.get(&node) == Some(&own.vote),
-            role => {
-                let leads = matches!(role, Role::Leading(_));
-                looking.settled.get(&id) == Some(&SettledVote { round: peer.round, vote: peer.vote, leads })
-            }
-        };
-        !is_informed && is_clear(node, id) && is_clear(id, node)
-    })
 }

@@ -22,7 +22,9 @@ impl Handler<'_, '_, ZooKeeper, Client> {
     /// Sets a timer for some thirds of the session timeout.
     fn wait_thirds(&mut self, timer: Timer, thirds: u32) {
         let ticks = self.config.ttl * thirds / 3;
-        self.fx.set_timer(timer, ticks..=ticks);
+        if self.config.cases.heartbeats {
+            self.fx.set_timer(timer, ticks..=ticks);
+        }
     }
 
     /// Makes the current step's call, as soon as there's a connection.
@@ -30,7 +32,7 @@ impl Handler<'_, '_, ZooKeeper, Client> {
         match self.state.link {
             Link::Unused if self.state.step.is_some() => self.connect(),
             Link::Connected if !self.state.is_calling => {
-                let Some(op) = self.state.op() else { return };
+                let Some(op) = self.state.op(self.config) else { return };
                 self.fx.rule(self.state.rule());
                 (self.state.calls, self.state.is_calling) = (self.state.calls + 1, true);
                 self.fx.send(self.state.server, Message::Call { number: self.state.calls, op });
@@ -94,14 +96,14 @@ impl Handler<'_, '_, ZooKeeper, Client> {
         self.fx.rule("watch");
         self.state.watches.retain(|watch| !watch.is_fired_by(&event));
         self.state.events += 1;
+        self.fx.note(Note::Notified(event.clone()));
         self.wake(&event.path);
-        self.fx.note(Note::Notified(event));
     }
 
     fn answer(&mut self, outcome: Outcome, position: Index) {
         self.fx.rule(self.state.rule());
         assert!(mem::take(&mut self.state.is_calling), "a server answers each call once");
-        let (Some(op), Some(connection)) = (self.state.op(), self.state.connection) else {
+        let (Some(op), Some(connection)) = (self.state.op(self.config), self.state.connection) else {
             unreachable!("a client keeps its step and its session until its call is answered")
         };
         self.state.seen = self.state.seen.max(position);
@@ -121,7 +123,7 @@ impl Handler<'_, '_, ZooKeeper, Client> {
         self.fx.note(Note::Text(text!("zookeeper-disconnects", server = self.state.server)));
         self.unlink(Link::Backoff);
         self.state.server = self.config.server_after(self.state.server.number());
-        self.fx.set_timer(Timer::Reconnect, BACKOFF);
+        self.fx.set_timer(Timer::Reconnect, if self.config.has_few_ticks() { 0..=0 } else { BACKOFF });
         if mem::take(&mut self.state.is_calling) {
             self.lose_answer();
         }

@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use super::{
     ZooKeeper,
-    api::{Outcome, Path, Queue, Request, Watch},
+    api::{Op, Outcome, Path, Queue, Request, Watch},
     config::Config,
     message::{ConnectionId, Message, Timer},
 };
@@ -91,6 +91,10 @@ pub enum Step {
         znode: Path,
         outcome: Outcome,
     },
+    /// It makes another call before its `get`.
+    CatchUp(#[serde(skip)] Op),
+    /// It has no request, and updates data that it has read.
+    Refresh(#[serde(skip)] Op),
 }
 
 impl Client {
@@ -141,6 +145,7 @@ impl Handler<'_, '_, ZooKeeper, Client> {
             Input::Timer(timer) => unreachable!("a client never sets the timer `{timer}`"),
         }
         self.start_requests();
+        self.refresh();
         self.call();
     }
 }

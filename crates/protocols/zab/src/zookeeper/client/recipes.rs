@@ -11,6 +11,8 @@ use crate::{
     zookeeper::{
         ZooKeeper,
         api::{Failure, Op, Outcome, Path, Queue, Request},
+        cases::{Await, CatchUp, Recovery, Refresh},
+        config::Config,
         message::{Note, Timer},
     },
 };
@@ -33,19 +35,22 @@ impl Client {
     /// The rule that its current step follows.
     pub(super) fn rule(&self) -> &'static str {
         match self.step {
-            None | Some(Step::Call) => "client",
+            None | Some(Step::Call | Step::CatchUp(_) | Step::Refresh(_)) => "client",
             Some(Step::List { znode: None }) => "look",
             Some(_) => "lock",
         }
     }
 
     /// The call that its current step makes.
-    pub(super) fn op(&self) -> Option<Op> {
-        Some(match (self.step.as_ref()?, self.requests.front()?) {
-            (Step::Call, Request::Op(op)) => op.clone(),
+    pub(super) fn op(&self, config: &Config) -> Option<Op> {
+        Some(match (self.step.as_ref()?, self.requests.front()) {
+            (Step::Call, Some(Request::Op(op))) | (Step::CatchUp(op) | Step::Refresh(op), _) => op.clone(),
             (Step::Create, _) => {
                 let (path, data) = (self.queue().child(&self.prefix()?), self.connection?.session.client.to_string());
                 Op::CreateEphemeralSequential { path, data: data.into() }
+            }
+            (Step::List { .. }, _) if config.cases.awaits == Some(Await::Queue) => {
+                Op::ChildrenWatch { path: self.queue().path() }
             }
             (Step::List { .. }, _) => Op::Children { path: self.queue().path() },
             // The recipe calls `exists`. If the znode is already gone, that would leave a watch that never fires.
@@ -72,6 +77,13 @@ impl Handler<'_, '_, ZooKeeper, Client> {
             let is_reserved = |path: &Path| Queue::ALL.iter().any(|queue| queue.contains(path));
             match (request, self.state.held.get(&queue)) {
                 (Request::Op(op), _) if op.written().is_some_and(is_reserved) => self.reply(Failure::Reserved.into()),
+                (Request::Op(get @ Op::Get { .. }), _) if let Some(how) = self.config.cases.before_get => {
+                    self.state.step = Some(Step::CatchUp(match how {
+                        CatchUp::Read => get.clone(),
+                        CatchUp::Sync => Op::Sync,
+                        CatchUp::Write => Op::Set { path: Path::root(), data: "".into() },
+                    }));
+                }
                 (Request::Op(_), _) => self.state.step = Some(Step::Call),
                 (Request::Increment, _) if !self.config.counter.is_present => self.reply(Failure::NoCounter.into()),
                 (Request::Increment | Request::Lock | Request::Lead, None) => self.state.step = Some(Step::Create),
@@ -79,6 +91,19 @@ impl Handler<'_, '_, ZooKeeper, Client> {
                 (Request::Lock | Request::Lead, Some(znode)) => self.reply(Outcome::Granted { token: token(znode) }),
                 (Request::Unlock | Request::Resign, _) => self.release(Outcome::Done),
             }
+        }
+    }
+
+    /// A watch only fires once (§2.1), so an idle client reads again whatever it no longer watches.
+    pub(super) fn refresh(&mut self) {
+        let Client { step, read, watches, .. } = &mut *self.state;
+        let read_again = match self.config.cases.refresh {
+            Some(Refresh::Together) => |path| Op::GetWatch { path },
+            Some(Refresh::ReadThenWatch) => |path| Op::Get { path },
+            Some(Refresh::Read) | None => return,
+        };
+        if let Some(path) = read.keys().find(|path| watches.iter().all(|watch| watch.path != **path)) {
+            step.get_or_insert(Step::Refresh(read_again(path.clone())));
         }
     }
 
@@ -92,7 +117,7 @@ impl Handler<'_, '_, ZooKeeper, Client> {
     /// Answers the request that's in progress, if there is one.
     pub(super) fn finish(&mut self, outcome: Outcome) {
         match self.state.step.take() {
-            None => {}
+            None | Some(Step::Refresh(_)) => {}
             // However this step ends, the znode is gone.
             Some(Step::Release { outcome, .. }) => self.reply(outcome),
             Some(Step::Work(_)) => {
@@ -113,7 +138,8 @@ impl Handler<'_, '_, ZooKeeper, Client> {
                 self.state.step = Some(Step::Wait { znode, before });
             }
             (Some(Step::Watch { znode, .. }), _) => self.state.step = Some(Step::List { znode: Some(znode) }),
-            (_, outcome) => {
+            (Some(Step::CatchUp(_)), _) => self.state.step = Some(Step::Call),
+            (step, outcome) => {
                 match (op, &outcome) {
                     (Op::Get { path } | Op::GetWatch { path }, Outcome::Data { data, .. }) => {
                         self.state.read.insert(path, data.clone());
@@ -122,6 +148,11 @@ impl Handler<'_, '_, ZooKeeper, Client> {
                     _ => {}
                 }
                 self.finish(outcome);
+                if let (Some(Step::Refresh(Op::Get { path })), Some(Refresh::ReadThenWatch)) =
+                    (step, self.config.cases.refresh)
+                {
+                    self.state.step = Some(Step::Refresh(Op::ExistsWatch { path }));
+                }
             }
         }
     }
@@ -149,8 +180,15 @@ impl Handler<'_, '_, ZooKeeper, Client> {
             znodes.sort_by_key(Path::number);
         }
         let is_own = |znode: &Path| known.as_ref().map_or(znode.name().starts_with(&prefix), |known| known == znode);
-        let only_last = self.config.bugs.checks_only_last && known.is_none();
-        let Some(place) = znodes.iter().position(is_own).filter(|place| !only_last || place + 1 == znodes.len()) else {
+        let (own, last) = (znodes.iter().position(is_own), znodes.len().checked_sub(1));
+        let case = own.map_or(0, |_| if own == last { 1 } else { 2 });
+        let place = match self.config.cases.lost[case].filter(|_| known.is_none()) {
+            Some(Recovery::New) => None,
+            Some(Recovery::Newest) => last,
+            Some(Recovery::Own) if own.is_none() => return self.finish(Failure::NoNode.into()),
+            Some(Recovery::Own) | None => own,
+        };
+        let Some(place) = place else {
             self.state.step = Some(Step::Create);
             return;
         };
@@ -159,11 +197,16 @@ impl Handler<'_, '_, ZooKeeper, Client> {
             self.fx.note(Note::Text(text!("zookeeper-finds", znode = znode.name())));
         }
         self.fx.rule("lock");
-        if place > 0 {
-            self.state.step = Some(Step::Watch { znode, before: znodes[place - 1].clone() });
-            return;
-        }
-        let token = token(&znode);
+        self.state.step = Some(match self.config.cases.awaits {
+            _ if place == 0 => return self.take_lock(znode),
+            None => Step::Watch { znode, before: znodes[place - 1].clone() },
+            Some(Await::Holder) => Step::Watch { znode, before: znodes[0].clone() },
+            Some(Await::Queue) => Step::Wait { znode, before: queue.path() },
+        });
+    }
+
+    fn take_lock(&mut self, znode: Path) {
+        let (queue, token) = (self.state.queue(), token(&znode));
         self.state.held.insert(queue, znode);
         self.fx.note(Note::Text(text!("zookeeper-is-first", queue = queue.path(), token)));
         if self.state.requests.front() == Some(&Request::Increment) {
@@ -176,10 +219,13 @@ impl Handler<'_, '_, ZooKeeper, Client> {
 
     /// A watch has fired. The predecessor may have left without getting the lock, so the client lists the queue again.
     pub(super) fn wake(&mut self, path: &Path) {
-        if let Some(Step::Wait { znode, before }) = &self.state.step
-            && before == path
-        {
-            self.state.step = Some(Step::List { znode: Some(znode.clone()) });
+        let rereads = self.config.cases.refresh == Some(Refresh::Read) && self.state.read.contains_key(path);
+        match self.state.step.clone() {
+            Some(Step::Wait { before, .. }) if before != *path => {}
+            Some(Step::Wait { znode, .. }) if self.config.bugs.trusts_event => self.take_lock(znode),
+            Some(Step::Wait { znode, .. }) => self.state.step = Some(Step::List { znode: Some(znode) }),
+            None if rereads => self.state.step = Some(Step::Refresh(Op::Get { path: path.clone() })),
+            _ => {}
         }
     }
 

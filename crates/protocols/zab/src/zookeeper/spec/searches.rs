@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Budget, Fault, Mutant, SearchPlan};
 
-use crate::zookeeper::Config;
+use crate::zookeeper::{Config, cases::Recovery};
 
 /// The ensemble is a single server, and both clients have a session.
 const ONE_SERVER: SearchPlan =
@@ -67,6 +67,15 @@ const ACCEPTS_NEWER_CLIENT: SearchPlan = SearchPlan {
     ..SearchPlan::NEW
 };
 
+/// c2's session expires while it waits between c1 and c3.
+const TRUSTS_EVENT: SearchPlan = SearchPlan {
+    clients: 3,
+    requests: &["c3 lock"],
+    budget: Budget::NONE.with(Fault::Fire, 1),
+    start: "invoke c1 lock; settle; invoke c2 lock; settle; invoke c3 sync; settle",
+    ..ONE_SERVER
+};
+
 pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("sorts-whole-name", "one-holder", SORTS_WHOLE_NAME, |config| config.bugs.sorts_whole_name = true),
     Mutant::new("creates-after-close", "no-orphans", CREATES_AFTER_CLOSE, |config| {
@@ -76,8 +85,9 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("accepts-newer-client", "monotonic-reads", ACCEPTS_NEWER_CLIENT, |config| {
         config.bugs.accepts_newer_client = true
     }),
-    Mutant::new("checks-only-last", "one-place", CHECKS_ONLY_LAST, |config| config.bugs.checks_only_last = true),
+    Mutant::new("checks-only-last", "one-place", CHECKS_ONLY_LAST, |config| config.cases.lost[2] = Some(Recovery::New)),
     Mutant::new("fences-only-writes", "no-lost-update", FENCES_ONLY_WRITES, |config| {
         config.counter.ignores_reads = true
     }),
+    Mutant::new("trusts-event", "one-holder", TRUSTS_EVENT, |config| config.bugs.trusts_event = true),
 ];

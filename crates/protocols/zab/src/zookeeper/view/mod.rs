@@ -1,7 +1,9 @@
 //! How the lab shows ZooKeeper and searches it.
 
 mod picture;
+mod play;
 pub mod predicate;
+mod table;
 
 use std::ops::RangeInclusive;
 
@@ -28,9 +30,11 @@ impl LabProtocol for ZooKeeper {
     const DEFAULT_SIZE: Members = Members { servers: 4, clients: 2 };
     const MUTANTS: &'static [Mutant<Config>] = searches::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
+    const CASES: &'static [quorum_kernel::CaseTable] = super::cases::TABLES;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
-    /// Long work gives a session time to expire while its client has the lock.
-    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("work", 400)]];
+    /// Long work gives a session time to expire while its client has the lock. The second set has the game's rules.
+    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
+        &[&[("work", 400)], &[("before-get", 2), ("refresh", 2), ("await", 0)]];
     const SWEPT_REQUESTS: &'static [&'static str] = &[
         "lock; unlock",
         "lead; resign",
@@ -68,7 +72,7 @@ impl Inspect for ZooKeeper {
         Rule::new("session", &[]),
         Rule::new("client", &[]),
         Rule::new("reconnect", &[]),
-        Rule::new("lock", &["sorts-whole-name"]),
+        Rule::new("lock", &["sorts-whole-name", "trusts-event"]),
         Rule::new("look", &["retries-create", "checks-only-last"]),
         Rule::new("fence", &["fences-only-writes"]),
     ];
@@ -204,9 +208,10 @@ fn client_face(client: &Client) -> Face {
         (_, Link::Backoff | Link::Connecting(_)) => text!("zookeeper-client-connects", server),
         (None, _) if client.watches.is_empty() => text!("zookeeper-client-connected", server),
         (None, _) => text!("zookeeper-client-watching", server),
-        (Some(Step::Call), _) => text!("zookeeper-client-calls", server),
+        (Some(Step::Call | Step::CatchUp(_) | Step::Refresh(_)), _) => text!("zookeeper-client-calls", server),
         (Some(Step::Create), _) => text!("zookeeper-client-creates"),
         (Some(Step::List { .. }), _) => text!("zookeeper-client-lists"),
+        (Some(Step::Wait { before, .. }), _) if before.number().is_none() => text!("zookeeper-client-watches-queue"),
         (Some(Step::Watch { before, .. } | Step::Wait { before, .. }), _) => {
             text!("zookeeper-client-waits", client = creator(before))
         }

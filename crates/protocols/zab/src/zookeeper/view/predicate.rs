@@ -65,6 +65,17 @@ pub enum Predicate {
         /// Its last answer, such as `ok`, `fenced` or `connection-loss`, or any if left out.
         with: Option<String>,
     },
+    /// A client has a request that it hasn't answered yet.
+    Asks { client: NodeId },
+    /// A client's last `get` of a znode returned other data than the most up-to-date server has.
+    Outdated { client: NodeId },
+}
+
+pub fn is_outdated(world: &World<ZooKeeper>, client: &Client) -> bool {
+    let newest = trees(world).max_by_key(|tree| tree.position);
+    newest.is_some_and(|tree| {
+        client.read.iter().any(|(path, read)| tree.znodes.get(path).is_none_or(|it| it.data != *read))
+    })
 }
 
 /// The data of the znode with this path.
@@ -100,6 +111,8 @@ impl ProtocolCondition<ZooKeeper> for Predicate {
                 servers.any(|(id, server)| id == *node && data(server.tree(), path) == value.as_deref())
             }
             Self::Saw { client, path, value } => is(client, &|it| read(it, path) == value.as_deref()),
+            Self::Asks { client } => is(client, &|it| !it.requests.is_empty()),
+            Self::Outdated { client } => is(client, &|it| is_outdated(world, it)),
             Self::Watching { client } => is(client, &|it| !it.watches.is_empty()),
             Self::Notified { client, times } => is(client, &|it| it.events >= times.unwrap_or(1)),
             Self::Answered { client, times, with } => is(client, &|it| {

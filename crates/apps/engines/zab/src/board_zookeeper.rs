@@ -1,0 +1,5 @@
+//! The program that plays ZooKeeper's games on the board.
+
+fn main() {
+    quorum_engine::board::serve::<quorum_zab::zookeeper::ZooKeeper>();
+}
