@@ -19,7 +19,7 @@ fn a_read_costs_one_call_sync_adds_one_and_a_write_adds_disk_writes() {
 #[test]
 fn only_a_silent_session_runs_out() {
     let frame = frame_after(GAME, "frozen", &["request c1 increment", "request c2 increment", "freeze c1", "wait"]);
-    let left = frame.table.people.iter().map(|person| Some(person.prize.as_ref()?.lease?.left));
+    let left = frame.table.columns[2].cells.iter().map(|cell| Some(cell.token.as_ref()?.lease?.left));
     assert_eq!(Vec::from_iter(left), [Some(2), Some(3)]);
 }
 

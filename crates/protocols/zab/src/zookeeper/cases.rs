@@ -7,7 +7,7 @@ use super::api::{Change, Event};
 pub const TABLES: &[CaseTable] = &[HEARTBEATS, FRESH, REFRESH, AWAIT, MISSED, LOST];
 
 const HEARTBEATS: CaseTable = CaseTable { cases: &["heartbeats"], max: 1 };
-const FRESH: CaseTable = CaseTable { cases: &["before-get"], max: 2 };
+const FRESH: CaseTable = CaseTable { cases: &["before-get"], max: 3 };
 const REFRESH: CaseTable = CaseTable { cases: &["refresh"], max: 2 };
 const AWAIT: CaseTable = CaseTable { cases: &["await"], max: 1 };
 const MISSED: CaseTable = CaseTable { cases: &["missed-same", "missed-changed", "missed-deleted"], max: 2 };
@@ -19,6 +19,7 @@ pub enum CatchUp {
     Read,
     Sync,
     Write,
+    Watch,
 }
 
 /// How a client keeps the data that it has read up to date.
@@ -67,9 +68,10 @@ pub struct Cases {
 
 impl Cases {
     pub fn of(options: &Options) -> Self {
+        let [before_get] = FRESH.read(options, &[CatchUp::Read, CatchUp::Sync, CatchUp::Write, CatchUp::Watch]);
         Self {
             heartbeats: HEARTBEATS.read(options, &[false, true]) != [Some(false)],
-            before_get: FRESH.read::<_, 1>(options, &[CatchUp::Read, CatchUp::Sync, CatchUp::Write])[0],
+            before_get,
             refresh: REFRESH.read::<_, 1>(options, &[Refresh::Read, Refresh::ReadThenWatch, Refresh::Together])[0],
             awaits: AWAIT.read::<_, 1>(options, &[Await::Queue, Await::Holder])[0],
             missed: MISSED.read(options, &[Renewal::Forget, Renewal::Keep, Renewal::Fire]),

@@ -77,9 +77,10 @@ impl Handler<'_, '_, ZooKeeper, Client> {
             let is_reserved = |path: &Path| Queue::ALL.iter().any(|queue| queue.contains(path));
             match (request, self.state.held.get(&queue)) {
                 (Request::Op(op), _) if op.written().is_some_and(is_reserved) => self.reply(Failure::Reserved.into()),
-                (Request::Op(get @ Op::Get { .. }), _) if let Some(how) = self.config.cases.before_get => {
+                (Request::Op(Op::Get { path }), _) if let Some(how) = self.config.cases.before_get => {
                     self.state.step = Some(Step::CatchUp(match how {
-                        CatchUp::Read => get.clone(),
+                        CatchUp::Read => Op::Get { path: path.clone() },
+                        CatchUp::Watch => Op::GetWatch { path: path.clone() },
                         CatchUp::Sync => Op::Sync,
                         CatchUp::Write => Op::Set { path: Path::root(), data: "".into() },
                     }));

@@ -247,9 +247,13 @@ zookeeper-board-serves = serves
 zookeeper-board-has-watch = watch
 zookeeper-board-follower = follower
 zookeeper-board-looking = no leader
-zookeeper-board-session = session: { $left } s
+zookeeper-board-session = { $left } s
+zookeeper-board-place = place
+zookeeper-board-vote = My vote
 zookeeper-board-idle = idle
 zookeeper-board-woken = wake-ups for nothing: { $count }
-zookeeper-board-unsure = got no answer
-zookeeper-board-refused = is told “it failed”
+zookeeper-board-failed = { $why ->
+    [connection-loss] got no answer
+   *[other] is told “it failed”
+}
 zookeeper-board-confirmed = { $value } is confirmed

@@ -244,9 +244,13 @@ zookeeper-board-serves = 客户端
 zookeeper-board-has-watch = 监听
 zookeeper-board-follower = 跟随者
 zookeeper-board-looking = 没有领导者
-zookeeper-board-session = 会话：{ $left } 秒
+zookeeper-board-session = { $left } 秒
+zookeeper-board-place = 位置
+zookeeper-board-vote = 我的选票
 zookeeper-board-idle = 空闲
 zookeeper-board-woken = 白醒了 { $count } 次
-zookeeper-board-unsure = 没收到答复
-zookeeper-board-refused = 被告知“失败了”
+zookeeper-board-failed = { $why ->
+    [connection-loss] 没收到答复
+   *[other] 被告知“失败了”
+}
 zookeeper-board-confirmed = { $value } 已确认

@@ -102,7 +102,7 @@ impl Playable for ZooKeeper {
             Message::Log(generic::Message::Commit { .. }) => text!("zookeeper-board-commit"),
             Message::Sync { .. } => text!("zookeeper-letter-sync"),
             Message::Synced { .. } => text!("zookeeper-letter-synced"),
-            Message::Heartbeat => text!("zookeeper-letter-heartbeat"),
+            Message::Log(generic::Message::Notification(_)) => text!("zookeeper-board-vote"),
             _ => formal.clone(),
         };
         Wording { words, formal, era: None, things: Vec::new() }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_board::table::{Column, Exhibit, Lease, Mood, Person, Shelf, ShelfForm, Table, Token};
+use quorum_board::table::{Cell, Column, Exhibit, Lease, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_common::{coordination::counter, property::notes_of};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
@@ -10,16 +10,15 @@ use super::{client_face, picture, predicate::is_outdated, waiting};
 use crate::{
     zab::generic,
     zookeeper::{
-        Client, Failure, Message, Note, Op, Outcome, Path, Queue, Request, Server, Timer, Write, ZooKeeper,
+        Client, Message, Note, Op, Outcome, Path, Queue, Request, Server, Timer, Write, ZooKeeper,
         client::{Link, Step},
         message::ConnectionId,
         spec::{clients, trees},
     },
 };
 
-/// The things that a lesson can give a picture and a name.
+/// What the counter counts. A lesson can give it a picture and a name.
 const PIZZA: &str = "pizza";
-const CLOCK: &str = "clock";
 
 type Past = [TraceEvent<ZooKeeper>];
 
@@ -38,8 +37,11 @@ pub fn draw(world: &World<ZooKeeper>, past: &Past) -> Table {
         let person = person(world, past, id);
         if victim == Some(id) { Person { mood: Mood::Hurt, ..person } } else { person }
     };
-    let columns = world.members().server_ids().map(|node| column(world, node)).collect();
-    Table::new(world.members().client_ids().map(person).collect(), columns, alarm)
+    let places = if world.config().has_few_ticks() { world.members().clients.into() } else { 0 };
+    let row = |place| Row { title: Token::saying(text!("zookeeper-board-place")), number: Some(place), verdict: None };
+    let columns = world.members().server_ids().map(|node| column(world, node, places as usize)).collect();
+    let people = world.members().client_ids().map(person).collect();
+    Table { rows: (1..=places).map(row).collect(), ..Table::new(people, columns, alarm) }
 }
 
 /// A `get` that returns an older version than was confirmed before it began.
@@ -113,11 +115,9 @@ fn wake_ups(since: &Past, person: NodeId) -> usize {
     notes_of(since, person).filter(|note| matches!(note, Note::Notified(_))).count()
 }
 
-/// A person's calls to ZooKeeper, and the servers' forced writes for them.
+/// A person's answered calls to ZooKeeper, and the servers' forced writes for them.
 fn cost(since: &Past, person: NodeId) -> Text {
-    let calls = since
-        .iter()
-        .filter(|it| matches!(it, TraceEvent::Sent { from, message: Message::Call { .. }, .. } if *from == person));
+    let calls = notes_of(since, person).filter(|note| matches!(note, Note::Answered { .. }));
     let writes = since.iter().filter(|it| {
         matches!(it, TraceEvent::Wrote { write: Write::Log(generic::Write::History { txns, .. }), .. } if txns.iter().any(|txn| txn.call.client == person))
     });
@@ -128,15 +128,17 @@ fn shelf(title: Option<Text>, items: Vec<Item>, places: usize) -> Exhibit {
     Exhibit::Shelf(Shelf { title, ..Shelf::new(ShelfForm::Plain, items, places) })
 }
 
-fn column(world: &World<ZooKeeper>, node: NodeId) -> Column {
+/// With a clock, the queue has `rows`, so that each place can show its time.
+fn column(world: &World<ZooKeeper>, node: NodeId, rows: usize) -> Column {
     let (config, own) = (world.config(), server(world, node));
-    if node == config.counter.server {
-        let counter = counter::of(world);
-        let score = Exhibit::Score { thing: PIZZA.to_owned(), count: counter.value, due: counter.writes };
-        return Column { exhibits: vec![score], ..Column::of(node) };
-    }
     let znodes = own.map_or_else(Vec::new, |server| picture::znodes(server.tree()));
-    let exhibits = if config.counter.is_present {
+    let cells = (0..rows).map(|at| Cell::holding(znodes.get(at).map(|item| place(world, node, item)))).collect();
+    let exhibits = if node == config.counter.server {
+        let counter = counter::of(world);
+        vec![Exhibit::Score { thing: PIZZA.to_owned(), count: counter.value, due: counter.writes }]
+    } else if rows > 0 {
+        Vec::new()
+    } else if config.counter.is_present {
         vec![shelf(Some(text!("zookeeper-board-queue")), znodes, config.members.clients.into())]
     } else {
         let served = own.into_iter().flat_map(|server| &server.clients).map(|(id, connection)| Item {
@@ -153,17 +155,15 @@ fn column(world: &World<ZooKeeper>, node: NodeId) -> Column {
         Some(_) => text!("zookeeper-board-follower"),
         None => text!("zookeeper-board-looking"),
     });
-    Column { is_leader: own.is_some_and(|server| server.replica.leads()), status, exhibits, ..Column::of(node) }
+    Column { is_leader: own.is_some_and(|server| server.replica.leads()), status, exhibits, cells, node, badge: None }
 }
 
-/// The time that a person's session has left, on the leader's timer.
-fn session(world: &World<ZooKeeper>, person: NodeId) -> Option<Token> {
-    let left = world.members().server_ids().find_map(|node| {
-        let is_own = |timer: &&Timer| matches!(timer, Timer::Session { session } if session.client == person);
-        world.ticks_left(node, world.timers(node).find(is_own)?)
-    })?;
-    let lease = Some(Lease { left, of: world.config().ttl });
-    Some(Token { words: Some(text!("zookeeper-board-session", left)), lease, ..Token::of(&CLOCK) })
+/// A place in the queue. It lasts as long as its owner's session, which only the leader times.
+fn place(world: &World<ZooKeeper>, node: NodeId, item: &Item) -> Token {
+    let is_own = |timer: &&Timer| matches!(timer, Timer::Session { session } if Some(session.client) == item.owner);
+    let left = world.timers(node).find(is_own).and_then(|timer| world.ticks_left(node, timer));
+    let words = left.map(|left| text!("zookeeper-board-session", left));
+    Token { words, lease: left.map(|left| Lease { left, of: world.config().ttl }), ..Token::from(item) }
 }
 
 fn person(world: &World<ZooKeeper>, past: &Past, id: NodeId) -> Person {
@@ -176,10 +176,7 @@ fn person(world: &World<ZooKeeper>, past: &Past, id: NodeId) -> Person {
             }
             (_, Some(Step::Work(_)), _) => (client_face(own).caption, Mood::Happy),
             _ if own.step.is_some() || own.link == Link::Backoff => (client_face(own).caption, Mood::Waiting),
-            (.., Some(Outcome::Failed { why: Failure::ConnectionLoss })) => {
-                (text!("zookeeper-board-unsure"), Mood::Calm)
-            }
-            (.., Some(Outcome::Failed { .. })) => (text!("zookeeper-board-refused"), Mood::Calm),
+            (.., Some(Outcome::Failed { why })) => (text!("zookeeper-board-failed", why), Mood::Calm),
             (Request::Op(Op::Set { data, .. } | Op::Create { data, .. }), ..) => {
                 (text!("zookeeper-board-confirmed", value = **data), Mood::Happy)
             }
@@ -188,5 +185,6 @@ fn person(world: &World<ZooKeeper>, past: &Past, id: NodeId) -> Person {
         },
     };
     let believed = own.map_or_else(Vec::new, |own| picture::believed(world, id, own));
-    Person { prize: session(world, id), exhibits: vec![shelf(None, believed, 1)], ..Person::new(id, status, mood) }
+    let believed = believed.into_iter().map(|item| Item { detail: None, ..item }).collect();
+    Person { exhibits: vec![shelf(None, believed, 1)], ..Person::new(id, status, mood) }
 }
