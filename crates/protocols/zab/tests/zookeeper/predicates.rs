@@ -16,9 +16,11 @@ fn each_condition_becomes_true_with_its_step() {
         ("ask c2 sync", r#"{"connected": {"client": "c2", "node": "n2"}}"#),
         ("ask c1 create /x a", r#"{"value": {"node": "n2", "path": "/x", "value": "a"}}"#),
         ("ask c2 get /x", r#"{"saw": {"client": "c2", "path": "/x", "value": "a"}}"#),
+        ("ask c1 set /x b", r#"{"outdated": {"client": "c2"}}"#),
         ("ask c2 get-watch /x", r#"{"watching": {"client": "c2"}}"#),
         ("ask c1 delete /x", r#"{"notified": {"client": "c2"}}"#),
-        ("ask c2 get /x", r#"{"answered": {"client": "c2", "times": 4, "with": "no-node"}}"#),
+        ("invoke c2 get /x", r#"{"asks": {"client": "c2"}}"#),
+        ("settle", r#"{"answered": {"client": "c2", "times": 4, "with": "no-node"}}"#),
         ("ask c2 lead", r#"{"leads": {"client": "c2"}}"#),
         ("ask c1 increment", r#"{"works": {"client": "c1"}}"#),
         ("ask c2 lock", r#"{"waits": {"client": "c2"}}"#),
@@ -26,7 +28,7 @@ fn each_condition_becomes_true_with_its_step() {
         ("ask c1 lock; fire n3 session c2.1; settle", r#"{"holders-at-least": 2}"#),
         (
             "ask c1 unlock; ask c2 unlock; fire c2 reconnect; settle; ask c1 sync",
-            r#"{"answered": {"client": "c1", "times": 7}}"#,
+            r#"{"answered": {"client": "c1", "times": 8}}"#,
         ),
         ("ask c1 lock", r#"{"holds": {"client": "c1"}}"#),
     ] {
