@@ -10,6 +10,7 @@ zookeeper-mutant-retries-create = a client repeats its create after a lost conne
 zookeeper-mutant-accepts-newer-client = a server accepts a client that has seen newer data, so the client’s reads can go back in time
 zookeeper-mutant-checks-only-last = after a lost connection, a client only checks whether the last znode in the queue is its own
 zookeeper-mutant-fences-only-writes = the counter only remembers the tokens of writes, so an old holder can still write after the new one has read
+zookeeper-mutant-trusts-event = a client takes the lock as soon as the znode before its own is gone, although that one may not have been first
 zookeeper-limit-counter = The counter that the lock protects is stored on a single server.
 zookeeper-limit-disk = A server with a new disk has forgotten its epoch and its history.
 zookeeper-limit-majority = With fewer than three ZooKeeper servers, every one of them is needed.
@@ -51,6 +52,7 @@ zookeeper-client-calls = waiting for { $server }
 zookeeper-client-creates = joining the queue
 zookeeper-client-lists = checking the queue
 zookeeper-client-waits = waiting behind { $client }
+zookeeper-client-watches-queue = watching the queue
 zookeeper-client-holds = has the lock
 zookeeper-client-leads = won the election
 zookeeper-client-releases = leaving the queue
@@ -200,3 +202,58 @@ zookeeper-letter-ping = Are you there?
 zookeeper-letter-pong = I’m here
 zookeeper-letter-request = Please make this change
 zookeeper-letter-reply = Here’s your answer
+
+# The board.
+zookeeper-board-did-go-on = { $node }’s app takes its next step.
+zookeeper-board-finish = Finish
+zookeeper-board-reconnect = Try { $server }
+zookeeper-board-time-out = Time out
+zookeeper-board-order = Order
+zookeeper-board-set = Set { $value }
+zookeeper-board-get = Read the price
+zookeeper-board-get-watch = Read and watch
+zookeeper-board-watch = Watch it
+zookeeper-board-create = A number, please
+zookeeper-board-done = OK
+zookeeper-board-event = It changed!
+zookeeper-board-proposal = Save this
+zookeeper-board-commit = Apply it
+zookeeper-board-reads = My copy says { $value }.
+zookeeper-board-wakes = Wake up, { $person }!
+zookeeper-board-fires = I tell { $person }, and forget the watch.
+zookeeper-board-missed = { $person }, read again.
+zookeeper-board-resumes = { $person }’s session goes on here.
+zookeeper-board-count = { $person }, I have { $value }.
+zookeeper-board-leads = I lead now.
+zookeeper-board-refuses = No. { $client } has seen newer data.
+zookeeper-board-expires = { $client }’s session has expired.
+zookeeper-board-finds = I’ll use that number.
+zookeeper-board-is-first = My turn!
+zookeeper-board-stores = { $client } makes it { $value }.
+zookeeper-board-fences = No. Token { $token } is below { $highest }.
+zookeeper-board-alarm-stale = { $person } charges the old price!
+zookeeper-board-alarm-outdated = { $person }’s menu stays wrong!
+zookeeper-board-alarm-lost = { $person }’s pizza is never baked!
+zookeeper-board-alarm-holders = Two people have the lock!
+zookeeper-board-alarm-twice = { $person } is in the queue twice!
+zookeeper-board-alarm-herd = { $person } keeps waking up for nothing!
+zookeeper-board-cost = { $calls ->
+    [1] 1 call
+   *[other] { $calls } calls
+}, { $writes } disk writes
+zookeeper-board-queue = queue
+zookeeper-board-copy = its copy
+zookeeper-board-serves = serves
+zookeeper-board-has-watch = watch
+zookeeper-board-follower = follower
+zookeeper-board-looking = no leader
+zookeeper-board-session = { $left } s
+zookeeper-board-place = place
+zookeeper-board-vote = My vote
+zookeeper-board-idle = idle
+zookeeper-board-woken = wake-ups for nothing: { $count }
+zookeeper-board-failed = { $why ->
+    [connection-loss] got no answer
+   *[other] is told “it failed”
+}
+zookeeper-board-confirmed = { $value } is confirmed
