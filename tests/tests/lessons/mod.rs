@@ -2,6 +2,7 @@
 
 mod assigned;
 mod author;
+mod board_beyond_commit;
 mod board_cache;
 mod board_cart;
 mod board_chat;

@@ -7,6 +7,7 @@ pub const CHECKS: &[Check] = &[
     ("two-phase-commit", the_reply_is_the_vote),
     ("two-phase-commit-blocking", lists_the_longest_wait_first),
     ("bank-transfer", holds_a_read_lock),
+    ("beyond-two-phase-commit", holds_a_read_lock),
     ("write-skew", prevents_write_skew),
     ("fencing-tokens", |shell, code| the_last_reader_wins(shell, code, "token", ["33", "34"])),
     ("fencing-tokens", an_old_token_cannot_read),

@@ -2,7 +2,12 @@
 
 use quorum_kernel::{After, BadChoice, Choice, Members, Setting};
 
-use super::cases::Cases;
+use super::{
+    Decision,
+    cases::{CONFLICT, Cases, PRESUME, TERMINATE},
+    locks::Conflict,
+    presumption::Presumption,
+};
 
 /// A cluster's size, timing and rules. Times are in ticks of one millisecond.
 #[derive(Clone, Debug)]
@@ -23,6 +28,15 @@ pub struct Config {
     /// Whether a participant forces its abort record before it votes no. R* doesn't, so it needs a network that never
     /// duplicates messages.
     pub forces_no: bool,
+    /// What happens to a request that's older than the lock's holder.
+    pub older: Conflict,
+    /// The same for a younger one.
+    pub younger: Conflict,
+    pub(super) presumption: Presumption,
+    /// Whether the board counts messages and forced writes. It does if a level names its presumption.
+    pub shows_costs: bool,
+    /// Whether a pre-commit comes before the commit. That needs presumed abort and cooperative termination.
+    pub three_phases: bool,
     /// The cases that a learner or a variant has decided.
     pub cases: Cases,
     /// What's wrong with a buggy variant.
@@ -65,38 +79,59 @@ pub struct Bugs {
     /// A participant acknowledges a commit without forcing its record. After a crash, it's in doubt again, but the
     /// coordinator has forgotten the transaction.
     pub acks_before_saving: bool,
+    /// An audit reads an account that a transfer has locked.
+    pub reads_past_locks: bool,
+    /// With `reads_past_locks`: the balance includes undecided transfers, which can still abort.
+    pub reads_promises: bool,
+    /// With `releases_read_locks`: an audit asks for all balances at once. They're still read at different times.
+    pub reads_at_once: bool,
+    /// A participant says that it has held a read lock although a crash has lost it.
+    pub trusts_read_locks: bool,
+    /// With three phases: a participant whose timer expires decides without asking or telling the other one.
+    pub decides_by_own_phase: bool,
 }
 
 /// The settings that people can change, besides the size.
-pub const SETTINGS: &[Setting] = &[COOPERATIVE, FORCES_NO];
+pub const SETTINGS: &[Setting] = &[COOPERATIVE, FORCES_NO, WAIT_DIE, PRESUMPTION, THREE_PHASES];
 const COOPERATIVE: Setting = Setting::switch("cooperative", true);
 const FORCES_NO: Setting = Setting::switch("forces-no", false);
+const WAIT_DIE: Setting = Setting::switch("wait-die", false);
+const PRESUMPTION: Setting = Setting { id: "presumption", default: 0, min: 0, max: 2 };
+const THREE_PHASES: Setting = Setting::switch("three-phases", false);
 
 impl Config {
-    /// A correct cluster with default settings.
-    pub fn new(servers: u8, clients: u8) -> Self {
-        Self {
-            members: Members { servers, clients },
+    /// The correct cluster for the chosen size and settings.
+    pub fn correct(choice: &Choice) -> Result<Self, BadChoice> {
+        let options = &choice.options;
+        let is_on = |setting: Setting| setting.of(options).map(|value| value == 1);
+        let [older, younger] = CONFLICT.read(options, &[Conflict::Wait, Conflict::Refuse, Conflict::Take]);
+        let named = [Presumption::ABORT, Presumption::COMMIT, Presumption::NOTHING][PRESUMPTION.of(options)? as usize];
+        let [start, commits, aborts, _] = PRESUME.read(options, &[false, true]);
+        let [_, _, _, unknown] = PRESUME.read(options, &[Decision::Abort, Decision::Commit]);
+        Ok(Self {
+            members: Members { servers: choice.servers, clients: choice.clients },
             votes: 200..=200,
             resend: 150..=200,
             inquire: 150..=250,
             retry: 50..=100,
-            cooperative: true,
-            forces_no: false,
-            cases: Cases::default(),
+            cooperative: is_on(COOPERATIVE)?,
+            forces_no: is_on(FORCES_NO)?,
+            older: older.unwrap_or(if is_on(WAIT_DIE)? { Conflict::Wait } else { Conflict::Refuse }),
+            younger: younger.unwrap_or(Conflict::Refuse),
+            presumption: Presumption {
+                logs_start: start.unwrap_or(named.logs_start),
+                acks_commits: commits.unwrap_or(named.acks_commits),
+                acks_aborts: aborts.unwrap_or(named.acks_aborts),
+                presumed: unknown.unwrap_or(named.presumed),
+            },
+            shows_costs: options.contains_key(PRESUMPTION.id),
+            three_phases: is_on(THREE_PHASES)? || TERMINATE.cases.iter().any(|case| options.contains_key(*case)),
+            cases: Cases::of(options),
             bugs: Bugs::default(),
-        }
+        })
     }
 
-    /// The correct cluster for the chosen size and settings.
-    pub fn correct(choice: &Choice) -> Result<Self, BadChoice> {
-        let is_on = |setting: Setting| setting.of(&choice.options).map(|value| value == 1);
-        let (cooperative, forces_no) = (is_on(COOPERATIVE)?, is_on(FORCES_NO)?);
-        Ok(Self {
-            cooperative,
-            forces_no,
-            cases: Cases::of(&choice.options),
-            ..Self::new(choice.servers, choice.clients)
-        })
+    pub(super) fn presumption(&self) -> Presumption {
+        if self.three_phases { Presumption::ABORT } else { self.presumption }
     }
 }

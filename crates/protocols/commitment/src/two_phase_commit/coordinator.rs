@@ -1,5 +1,6 @@
 //! The coordinator. It collects votes, decides, and makes sure that every participant learns of a commit.
 
+use core::hash::{Hash, Hasher};
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_common::session::{Call, Serial};
@@ -10,7 +11,7 @@ use super::{Decision, Message, Note, Outcome, Record, Request, Timer, TwoPhaseCo
 use crate::Handler;
 
 /// The coordinator's memory. Whatever must survive a crash is in the log.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Coordinator {
     /// How many transactions it has started since it booted.
     pub begun: u32,
@@ -20,13 +21,24 @@ pub struct Coordinator {
     pub committing: BTreeMap<TxId, BTreeSet<NodeId>>,
     /// Each client's newest finished request, and its answer. After a restart, only commits are known.
     pub answered: BTreeMap<NodeId, (Serial, Outcome)>,
+    /// Like `committing`, if aborts are acknowledged.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub aborting: BTreeMap<TxId, BTreeSet<NodeId>>,
+}
+
+/// An empty `aborting` doesn't count, so that runs with presumed abort keep their digests.
+impl Hash for Coordinator {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (self.begun, &self.collecting, &self.committing, &self.answered).hash(hasher);
+        self.aborting.iter().for_each(|abort| abort.hash(hasher));
+    }
 }
 
 /// A transaction in its first phase.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Collecting {
     pub call: Call<Request>,
-    /// The participants that have voted yes.
+    /// The participants that have voted yes. After a pre-commit, those that have confirmed it.
     pub yes: BTreeSet<NodeId>,
     /// In an audit: the balances read so far.
     pub read: BTreeMap<NodeId, i64>,
@@ -34,6 +46,12 @@ pub struct Collecting {
     /// out.
     #[serde(skip)]
     pub is_new: bool,
+}
+
+impl Collecting {
+    fn new(call: Call<Request>, is_new: bool) -> Self {
+        Self { call, yes: BTreeSet::new(), read: BTreeMap::new(), is_new }
+    }
 }
 
 impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
@@ -46,12 +64,29 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         for (client, serial) in self.disk().commits().collect::<Vec<_>>() {
             self.remember(client, serial, Outcome::Committed);
         }
-        let unfinished: Vec<_> = self.disk().committing.iter().map(|(tx, transfer)| (*tx, *transfer)).collect();
-        for (tx, transfer) in unfinished {
-            self.fx.note(Note::Decided { tx, decision: Decision::Commit });
-            self.state.committing.insert(tx, transfer.participants().into());
+        for record in Vec::from_iter(self.disk().newest_records().into_values().cloned()) {
+            match record {
+                Record::Commit { tx, call } => {
+                    self.fx.note(Note::Decided { tx, decision: Decision::Commit });
+                    self.state.committing.insert(tx, call.command.participants().into());
+                    if !self.config.presumption().acks_commits {
+                        self.forget(tx);
+                    }
+                }
+                Record::Collecting { tx, transfer } | Record::Abort { tx, transfer } => {
+                    self.fx.note(Note::Decided { tx, decision: Decision::Abort });
+                    self.state.aborting.insert(tx, transfer.participants().into());
+                }
+                Record::PreCommit { tx, call: Call { client, serial, command } } => {
+                    let call = Call { client, serial, command: Request::Transfer(command) };
+                    self.state.collecting.insert(tx, Collecting::new(call, false));
+                    self.fx.set_timer(Timer::Votes, self.config.votes.clone());
+                    self.commit_or_repeat(tx);
+                }
+                _ => {}
+            }
         }
-        self.resend_commits();
+        self.resend_decisions();
     }
 
     /// Handles one input.
@@ -61,7 +96,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
             Input::Timer(Timer::Votes) => self.votes_timed_out(),
             Input::Timer(Timer::Resend) => {
                 self.fx.rule("forget");
-                self.resend_commits();
+                self.resend_decisions();
             }
             Input::Timer(_) | Input::Request(_) => unreachable!("only for other nodes"),
             // A client lost its connection. It will ask again, and its transaction goes on.
@@ -72,7 +107,9 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     fn message(&mut self, from: NodeId, message: Message) {
         match message {
             Message::Request { serial, request } => self.request(from, serial, request),
-            Message::Yes(tx) => self.yes(from, tx),
+            // A duplicate of a vote doesn't confirm the pre-commit.
+            Message::Yes(tx) if self.is_pre_committed(tx) => {}
+            Message::Yes(tx) | Message::PreCommitted(tx) => self.yes(from, tx),
             Message::No(tx) => self.abort(tx, Some(from)),
             Message::Ack(tx) => self.acknowledged(from, tx),
             Message::Inquiry(tx) => self.inquiry(from, tx),
@@ -120,8 +157,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         }
     }
 
-    /// Phase one: asks all participants at once (R* §2.1). Nothing is logged, because a missing record already means
-    /// “aborted”.
+    /// Phase one: asks all participants at once (R* §2.1). With presumed abort, nothing is logged, because a
+    /// missing record already means “aborted”.
     fn begin(&mut self, call: Call<Request>) {
         self.state.begun += 1;
         let tx = TxId { boot: self.disk().boots, number: self.state.begun };
@@ -132,7 +169,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
             self.fx.set_timer(Timer::Votes, self.config.votes.clone());
         }
         let Call { client, serial, command } = call;
-        self.state.collecting.insert(tx, Collecting { call, yes: BTreeSet::new(), read: BTreeMap::new(), is_new });
+        self.state.collecting.insert(tx, Collecting::new(call, is_new));
         let Request::Transfer(transfer) = command else {
             self.fx.rule("audit");
             self.fx.note(Note::Audits { tx, client });
@@ -141,6 +178,9 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         };
         self.fx.rule("prepare");
         self.fx.note(Note::Began { tx, call: Call { client, serial, command: transfer } });
+        if self.config.presumption().logs_start {
+            self.fx.force(Record::Collecting { tx, transfer });
+        }
         let [payer, payee] = transfer.legs();
         for ((node, delta), (peer, _)) in [(payer, payee), (payee, payer)] {
             self.fx.send(node, Message::Prepare { tx, delta, peer });
@@ -156,6 +196,11 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         let Some(audit) = self.state.collecting.get(&tx) else { return };
         let participants = audit.call.command.participants(self.config.members);
         match participants.iter().find(|node| !audit.read.contains_key(node)) {
+            Some(_) if self.config.bugs.reads_at_once => {
+                for node in participants.into_iter().filter(|_| audit.read.is_empty()) {
+                    self.fx.send(node, Message::Read(tx));
+                }
+            }
             Some(next) => self.fx.send(*next, Message::Read(tx)),
             None => {
                 for node in participants {
@@ -183,13 +228,13 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         collecting.yes.insert(from);
         let participants = collecting.call.command.participants(self.config.members);
         if participants.iter().all(|node| collecting.yes.contains(node)) || self.config.bugs.one_yes_commits {
-            self.commit(tx);
+            if self.config.three_phases && !self.is_pre_committed(tx) { self.pre_commit(tx) } else { self.commit(tx) }
         }
     }
 
     /// Phase two, if all voted yes: forces the commit record, and then tells all participants (R* §2.1). The record is
     /// the commit.
-    fn commit(&mut self, tx: TxId) {
+    pub(super) fn commit(&mut self, tx: TxId) {
         // A transaction is only decided once.
         let Some(collecting) = self.stop_collecting(tx) else { return };
         let Call { client, serial, command } = collecting.call;
@@ -210,7 +255,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         self.fx.note(Note::Decided { tx, decision: Decision::Commit });
         self.answer(client, serial, Outcome::Committed);
         self.state.committing.insert(tx, transfer.participants().into());
-        if self.config.bugs.forgets_early {
+        if self.config.bugs.forgets_early || !self.config.presumption().acks_commits {
             self.forget(tx);
         } else {
             self.fx.set_timer(Timer::Resend, self.config.resend.clone());
@@ -231,10 +276,24 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         let Some(Collecting { call, .. }) = self.stop_collecting(tx) else { return };
         assert!(!self.state.committing.contains_key(&tx), "a committed transaction is never aborted");
         self.fx.rule("abort");
-        self.fx.write(Record::Aborted(tx));
+        let mut participants = call.command.participants(self.config.members);
+        participants.retain(|node| Some(*node) != refused_by);
+        let presumption = self.config.presumption();
+        match call.command {
+            Request::Transfer(transfer) if presumption.acks_aborts => {
+                let record = Record::Abort { tx, transfer };
+                if presumption.logs_start {
+                    self.fx.write(record)
+                } else {
+                    self.fx.force(record)
+                }
+                self.state.aborting.insert(tx, participants.iter().copied().collect());
+                self.fx.set_timer(Timer::Resend, self.config.resend.clone());
+            }
+            _ => self.fx.write(Record::Aborted(tx)),
+        }
         self.fx.note(Note::Decided { tx, decision: Decision::Abort });
-        let participants = call.command.participants(self.config.members);
-        for node in participants.into_iter().filter(|node| Some(*node) != refused_by) {
+        for node in participants {
             self.fx.send(node, Message::Abort(tx));
         }
         self.answer(call.client, call.serial, Outcome::Aborted);
@@ -259,7 +318,13 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         let overdue = self.state.collecting.iter().filter(|(_, collecting)| !collecting.is_new);
         let overdue: Vec<TxId> = overdue.map(|(tx, _)| *tx).collect();
         for tx in overdue {
-            if self.config.bugs.silence_is_yes { self.commit(tx) } else { self.abort(tx, None) }
+            if self.is_pre_committed(tx) {
+                self.commit_or_repeat(tx);
+            } else if self.config.bugs.silence_is_yes {
+                self.commit(tx);
+            } else {
+                self.abort(tx, None);
+            }
         }
         for collecting in self.state.collecting.values_mut() {
             collecting.is_new = false;
@@ -273,12 +338,12 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     /// coordinator writes an end record and forgets the transaction (R* §2.1).
     fn acknowledged(&mut self, from: NodeId, tx: TxId) {
         // A resent commit is acknowledged again, possibly after we've forgotten the transaction.
-        let Some(missing) = self.state.committing.get_mut(&tx) else { return };
+        let Some(missing) = self.state.committing.get_mut(&tx).or(self.state.aborting.get_mut(&tx)) else { return };
         self.fx.rule("forget");
         missing.remove(&from);
         if missing.is_empty() {
             self.forget(tx);
-            if self.state.committing.is_empty() {
+            if self.state.committing.is_empty() && self.state.aborting.is_empty() {
                 self.fx.cancel_timer(Timer::Resend);
             }
         }
@@ -286,25 +351,26 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
 
     fn forget(&mut self, tx: TxId) {
         self.fx.rule("forget");
-        assert!(self.disk().committing.contains_key(&tx), "an end record comes after a commit record");
+        let is_abort = self.state.aborting.remove(&tx).is_some();
+        assert!(is_abort || self.disk().committing.contains_key(&tx), "an end record comes after a decision");
         self.state.committing.remove(&tx);
         self.fx.write(Record::End(tx));
         self.fx.note(Note::Forgot { tx });
     }
 
-    /// Announces commits again to every participant that hasn't acknowledged them.
-    fn resend_commits(&mut self) {
-        for (tx, missing) in &self.state.committing {
-            for node in missing {
-                self.fx.send(*node, Message::Commit(*tx));
+    /// Announces decisions again to every participant that hasn't acknowledged them.
+    fn resend_decisions(&mut self) {
+        for (open, decision) in [(&self.state.committing, Decision::Commit), (&self.state.aborting, Decision::Abort)] {
+            for (tx, missing) in open {
+                missing.iter().for_each(|node| self.fx.send(*node, Message::decided(*tx, decision)));
             }
         }
-        if !self.state.committing.is_empty() {
+        if !self.state.committing.is_empty() || !self.state.aborting.is_empty() {
             self.fx.set_timer(Timer::Resend, self.config.resend.clone());
         }
     }
 
-    /// Answers a participant in doubt. If the coordinator knows nothing about a transaction, it was aborted (R* §3).
+    /// Answers a participant in doubt. If the coordinator knows nothing about a transaction, it presumes the outcome (R* §3).
     fn inquiry(&mut self, from: NodeId, tx: TxId) {
         let cases = self.config.cases;
         if self.state.collecting.contains_key(&tx) {
@@ -318,9 +384,12 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         let verdict = if self.state.committing.contains_key(&tx) {
             self.fx.rule("forget");
             cases.recorded.unwrap_or(Some(Decision::Commit))
+        } else if self.state.aborting.contains_key(&tx) {
+            self.fx.rule("forget");
+            Some(Decision::Abort)
         } else {
             self.fx.rule("presume");
-            cases.unknown.unwrap_or(Some(Decision::Abort))
+            cases.unknown.unwrap_or(Some(self.config.presumption().presumed))
         };
         if let Some(decision) = verdict {
             self.fx.send(from, Message::decided(tx, decision));

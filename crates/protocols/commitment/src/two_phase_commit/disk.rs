@@ -55,6 +55,31 @@ pub enum Record {
     /// Coordinator: all participants have acknowledged the commit, so it can be forgotten. Not forced, because without
     /// this record they're just told again.
     End(TxId),
+    /// Coordinator, with presumed commit: it's about to ask for votes. Forced, and means "aborted" after a crash.
+    Collecting { tx: TxId, transfer: Transfer },
+    /// Coordinator: an abort that the participants have to acknowledge. Forced unless there's a collecting record.
+    Abort { tx: TxId, transfer: Transfer },
+    /// Coordinator, with three phases: all have voted yes. Forced before any participant is told.
+    PreCommit { tx: TxId, call: Call<Transfer> },
+    /// Participant, with three phases: it's pre-committed or pre-aborted, and stays so. Forced before it says so.
+    Leans(TxId, Decision),
+}
+
+impl Record {
+    pub fn transaction(&self) -> Option<TxId> {
+        match self {
+            Record::Boot => None,
+            Record::Prepared { tx, .. }
+            | Record::Commit { tx, .. }
+            | Record::Committed(tx)
+            | Record::Aborted(tx)
+            | Record::End(tx)
+            | Record::Collecting { tx, .. }
+            | Record::Abort { tx, .. }
+            | Record::PreCommit { tx, .. }
+            | Record::Leans(tx, _) => Some(*tx),
+        }
+    }
 }
 
 /// What a participant needs to know to finish a transaction that it voted yes on.
@@ -84,6 +109,7 @@ impl Disk {
             }
             Record::Commit { tx, call } => drop(self.committing.insert(*tx, call.command)),
             Record::End(tx) => drop(self.committing.remove(tx)),
+            Record::Collecting { .. } | Record::Abort { .. } | Record::PreCommit { .. } | Record::Leans(..) => {}
         }
         self.log.push(record.clone());
     }
@@ -94,6 +120,20 @@ impl Disk {
             Record::Commit { call, .. } => Some((call.client, call.serial)),
             _ => None,
         })
+    }
+
+    /// Each transaction's newest record.
+    pub fn newest_records(&self) -> BTreeMap<TxId, &Record> {
+        self.log.iter().filter_map(|record| Some((record.transaction()?, record))).collect()
+    }
+
+    /// With three phases: whether an undecided transaction is pre-committed or pre-aborted.
+    pub fn leaning(&self, tx: TxId) -> Option<Decision> {
+        match self.log.iter().rev().find(|record| record.transaction() == Some(tx))? {
+            Record::PreCommit { .. } => Some(Decision::Commit),
+            Record::Leans(_, decision) => Some(*decision),
+            _ => None,
+        }
     }
 
     /// The balance of a participant's account.

@@ -42,7 +42,7 @@ pub enum Message {
     /// The transaction is aborted.
     #[look(SquareBar, Refuse)]
     Abort(TxId) = 6,
-    /// The participant has the commit on its disk, and will never ask about it again.
+    /// The participant has the outcome on its disk, and will never ask about it again.
     #[look(SquareCheck, Report)]
     Ack(TxId) = 7,
     /// A participant in doubt asks for the outcome.
@@ -60,6 +60,12 @@ pub enum Message {
     /// The audit has read all accounts: "release your lock, and say whether you held it until now."
     #[look(DiamondRing, Lead)]
     Release(TxId) = 12,
+    /// With three phases: every participant has voted yes, and the sender is pre-committed.
+    #[look(SquareEmpty, Grant)]
+    PreCommit(TxId) = 13,
+    /// The participant has the pre-commit on its disk.
+    #[look(DiscCheck, Report)]
+    PreCommitted(TxId) = 14,
 }
 
 impl Message {

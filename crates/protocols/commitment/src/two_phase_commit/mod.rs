@@ -12,6 +12,9 @@
 //! the code that only buggy variants run. `spec/` has the properties, the buggy variants and the searches. `view/` has
 //! what the lab shows, and the conditions that lessons can check.
 //!
+//! Settings add a line for each lock (`locks.rs`), the other presumptions (`presumption.rs`) and a third phase
+//! (`pre_commit.rs`).
+//!
 //! `docs/two-phase-commit-crashes.md` lists what happens, and which servers are blocked, after a crash at every point
 //! of a transfer.
 //!
@@ -81,8 +84,11 @@ mod coordinator;
 mod disk;
 mod drafts;
 mod endurance;
+mod locks;
 mod message;
 mod participant;
+mod pre_commit;
+mod presumption;
 mod spec;
 mod transaction;
 mod view;

@@ -1,5 +1,6 @@
 //! A participant. It stores one account, votes, and carries out the decision.
 
+use core::hash::{Hash, Hasher};
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_kernel::{Input, NodeId};
@@ -12,13 +13,24 @@ use crate::Handler;
 
 /// A participant's memory. There's little in it, because the transactions that it's in doubt about, and so their locks,
 /// are on its disk.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Participant {
     /// Transactions whose outcome it has asked for since it started, each with the servers that answered that they're
     /// in doubt too.
     pub asked: BTreeMap<TxId, BTreeSet<NodeId>>,
     /// The audits that hold a read lock on the account.
     pub readers: BTreeSet<TxId>,
+    /// The requests that wait for the lock.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub waiting: BTreeMap<TxId, Message>,
+}
+
+/// An empty line doesn't count, so that runs without waiting keep their digests.
+impl Hash for Participant {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (&self.asked, &self.readers).hash(hasher);
+        self.waiting.values().for_each(|request| request.hash(hasher));
+    }
 }
 
 impl Handler<'_, '_, TwoPhaseCommit, Participant> {
@@ -37,21 +49,33 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
             Input::Message { from, message } => self.message(from, message),
             Input::Timer(Timer::Inquire) => {
                 self.fx.rule("ask");
+                if self.config.three_phases {
+                    self.time_out_alone();
+                }
                 self.ask_for_outcomes();
             }
             Input::Timer(_) | Input::Request(_) => unreachable!("only for other nodes"),
             Input::Disconnected(_) => unreachable!("only clients have connections"),
         }
+        self.retry_waiting();
     }
 
-    fn message(&mut self, from: NodeId, message: Message) {
+    pub(super) fn message(&mut self, from: NodeId, message: Message) {
         match message {
+            Message::Prepare { tx, delta, .. } if self.waits_for_lock(tx, delta) => {
+                self.state.waiting.insert(tx, message);
+            }
+            Message::Read(tx) if self.waits_for_lock(tx, 0) => drop(self.state.waiting.insert(tx, message)),
             Message::Prepare { tx, delta, peer } => self.prepare(tx, Prepared { delta, peer }),
             Message::Commit(tx) => self.commit(tx),
             Message::Abort(tx) => {
                 self.fx.rule("finish");
                 self.abort(tx);
+                if self.config.presumption().acks_aborts {
+                    self.fx.send(COORDINATOR, Message::Ack(tx));
+                }
             }
+            Message::PreCommit(tx) => self.pre_commit(from, tx),
             Message::Inquiry(tx) => self.inquiry(from, tx),
             Message::Uncertain(tx) => self.uncertain(from, tx),
             Message::Read(tx) => self.read(tx),
@@ -90,7 +114,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
                 self.carry_out(tx);
             }
         } else {
-            self.write(Record::Aborted(tx), self.config.forces_no);
+            self.write(Record::Aborted(tx), self.config.forces_no || self.config.presumption().acks_aborts);
             self.fx.note(Note::Decided { tx, decision: Decision::Abort });
             self.fx.send(COORDINATOR, Message::No(tx));
         }
@@ -102,9 +126,12 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     }
 
     /// Chooses a vote: yes, if the account is free and its balance is high enough. A yes locks the account until the
-    /// transaction ends, because the reason for the yes must stay true. Any transfer that comes meanwhile gets a no. If
-    /// it waited instead, two transfers could wait for each other forever.
-    fn choose_vote(&self, delta: i64) -> Vote {
+    /// transaction ends, because the reason for the yes must stay true. Any transfer that comes meanwhile gets a no,
+    /// unless it can wait (`locks.rs`).
+    pub(super) fn choose_vote(&self, delta: i64) -> Vote {
+        if self.config.bugs.reads_past_locks && delta == 0 {
+            return Vote::Yes;
+        }
         let disk = self.disk();
         // A read lock only keeps out transfers. Audits have a delta of 0, and share their locks.
         let reader = self.state.readers.first().filter(|_| delta != 0);
@@ -133,7 +160,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
             self.state.readers.insert(tx);
             self.start_inquire_timer();
         }
-        let balance = self.disk().balance();
+        let promised = self.disk().in_doubt.values().filter(|_| self.config.bugs.reads_promises);
+        let balance = self.disk().balance() + promised.map(|prepared| prepared.delta).sum::<i64>();
         self.fx.send(COORDINATOR, Message::Balance { tx, balance });
     }
 
@@ -141,7 +169,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     /// the lock.
     fn release(&mut self, tx: TxId) {
         self.fx.rule("audit");
-        let held = self.state.readers.remove(&tx) || self.config.bugs.releases_read_locks;
+        let bugs = self.config.bugs;
+        let held = self.state.readers.remove(&tx) || bugs.releases_read_locks || bugs.trusts_read_locks;
         self.fx.send(COORDINATOR, if held { Message::Yes(tx) } else { Message::No(tx) });
         self.stop_timer_if_unlocked();
     }
@@ -161,22 +190,30 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
                 } else {
                     self.carry_out(tx);
                 }
-                self.fx.send(COORDINATOR, Message::Ack(tx));
+            }
+            // That's the presumed outcome of an audit that has left its lock behind.
+            None if self.config.presumption().presumed == Decision::Commit => {
+                self.state.readers.remove(&tx);
+                self.stop_timer_if_unlocked();
             }
             // Our acknowledgement was lost. (Or our log has no record of the transaction, or a different outcome. That's
             // only possible after a lost disk or in a buggy variant, and all we can do is let the coordinator forget
             // it.)
-            Some(TransactionState::Ended(_)) | None => self.fx.send(COORDINATOR, Message::Ack(tx)),
+            Some(TransactionState::Ended(_)) | None => {}
+        }
+        if self.config.presumption().acks_commits {
+            self.fx.send(COORDINATOR, Message::Ack(tx));
         }
     }
 
     #[track_caller]
     pub(super) fn carry_out(&mut self, tx: TxId) {
-        self.write(Record::Committed(tx), !self.config.bugs.acks_before_saving);
+        let is_forced = self.config.presumption().acks_commits && !self.config.bugs.acks_before_saving;
+        self.write(Record::Committed(tx), is_forced);
         self.finished(tx, Decision::Commit);
     }
 
-    /// The transaction was aborted, or is presumed to be. Nothing is forced, and there's no acknowledgement (R* §3).
+    /// The transaction was aborted, or is presumed to be. With presumed abort, nothing is forced (R* §3).
     pub(super) fn abort(&mut self, tx: TxId) {
         match self.disk().state_of(tx) {
             // A late answer to an old inquiry: we've committed in the meantime, and the coordinator had already
@@ -184,13 +221,13 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
             Some(TransactionState::Ended(_)) => {}
             // Even if we were never asked to vote, we record the abort, so that we vote no if the question still comes.
             Some(TransactionState::InDoubt(_)) | None => {
-                self.fx.write(Record::Aborted(tx));
+                self.write(Record::Aborted(tx), self.config.presumption().acks_aborts);
                 self.finished(tx, Decision::Abort);
             }
         }
     }
 
-    fn finished(&mut self, tx: TxId, decision: Decision) {
+    pub(super) fn finished(&mut self, tx: TxId, decision: Decision) {
         assert!(!self.disk().in_doubt.contains_key(&tx), "an outcome is logged before the lock is released");
         self.state.asked.remove(&tx);
         self.state.readers.remove(&tx);
@@ -225,7 +262,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
             self.fx.note(Note::Asks { tx });
             self.state.asked.entry(tx).or_default();
             self.fx.send(COORDINATOR, Message::Inquiry(tx));
-            if self.config.cooperative {
+            if self.config.cooperative || self.config.three_phases {
                 self.fx.send(peer, Message::Inquiry(tx));
             }
         }
@@ -245,6 +282,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
         let state = self.disk().state_of(tx);
         let by_the_book = match state {
             Some(TransactionState::Ended(decision)) => Some(decision),
+            Some(TransactionState::InDoubt(_)) if self.config.three_phases => return self.report_phase(from, tx),
             Some(TransactionState::InDoubt(_)) => None,
             None => Some(Decision::Abort),
         };
@@ -266,6 +304,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
             uncertain.insert(from);
             if self.config.bugs.commits_if_both_voted {
                 self.carry_out(tx);
+            } else if self.config.three_phases {
+                self.peer_is_uncertain(from, tx);
             }
         }
     }

@@ -2,20 +2,14 @@
 //! and R* is Mohan, Lindsay and Obermarck. The claims are paraphrased.
 
 use quorum_commitment::two_phase_commit::{Decision, TwoPhaseCommit};
-use quorum_kernel::{Action, ActionKind, LabProtocol, NodeId, Property, Spec, Step, Timing, Trace, TraceEvent, World};
+use quorum_kernel::{LabProtocol, Property, Spec};
 use quorum_testing::scripted::choice;
 
-use crate::two_phase_commit::harness::{Harness, Queries};
-
-/// Both participants have voted yes, and their votes are in flight.
-const BOTH_READY: &str = "invoke c1 transfer A B 30
-    deliver c1>n1 Request#1
-    deliver n1>n2 Prepare#1
-    deliver n1>n3 Prepare#1";
+use crate::two_phase_commit::harness::{Harness, Queries, READY};
 
 /// The transfer is committed, but only n1 knows that.
 fn committed_at_coordinator() -> Harness {
-    Harness::of(3, 1).after(BOTH_READY).after("deliver n2>n1 Yes#1\ndeliver n3>n1 Yes#1")
+    Harness::of(3, 1).after(READY).after("deliver n2>n1 Yes#1\ndeliver n3>n1 Yes#1")
 }
 
 // BHG §7.3: the definition of an atomic commitment protocol.
@@ -36,7 +30,7 @@ fn all_abort_if_one_votes_no() {
 /// AC5: once all failures are repaired, every participant decides.
 #[test]
 fn all_decide_once_failures_are_repaired() {
-    let mut cluster = Harness::of(3, 1).after(BOTH_READY);
+    let mut cluster = Harness::of(3, 1).after(READY);
     cluster.run("crash n1\ncrash n3\nfire n2 inquire\nsettle");
     assert!(cluster.in_doubt(2) && cluster.in_doubt(3));
     cluster.run("restart n1\nrestart n3\nfire n2 inquire\nsettle");
@@ -72,7 +66,7 @@ fn a_partition_blocks_participants_in_doubt_without_any_crash() {
 /// Without cooperative termination, a participant is blocked although the other one knows the decision.
 #[test]
 fn without_cooperative_termination_the_participant_is_blocked() {
-    let mut cluster = Harness::with("servers=3 cooperative=0").after(BOTH_READY);
+    let mut cluster = Harness::with("servers=3 cooperative=0").after(READY);
     cluster.run("deliver n2>n1 Yes#1\ndeliver n3>n1 Yes#1\ndeliver n1>n2 Commit#1\ncrash n1\ndrop n1>n3 Commit#1");
     cluster.run("fire n3 inquire\nsettle");
     assert!(cluster.in_doubt(3) && cluster.in_flight("n3>n2", "Inquiry").is_empty());
@@ -91,31 +85,24 @@ fn a_participant_is_blocked_while_all_nodes_that_know_the_decision_are_down() {
 
 // R* §3: presumed abort.
 
-/// How many forced writes and messages between servers a transfer costs.
-fn cost(request: &str) -> (usize, usize) {
-    let config = TwoPhaseCommit::configure(&choice::<TwoPhaseCommit>("servers=3")).expect("a cluster");
-    let (mut world, mut trace) = (World::new(config, Timing::Asynchronous), Trace::default());
-    world.start(&mut trace);
-    let request = request.parse().expect("a transfer");
-    let ask = Step::Invoke { client: NodeId::client(1), request };
-    world.apply(&Action::Step(ask), &mut trace).expect("the client is running");
-    let (mut forced, mut sent) = (0, 0);
-    loop {
-        forced += trace.happened.iter().filter(|event| matches!(event, TraceEvent::Wrote { forced: true, .. })).count();
-        let between_servers = |event: &&TraceEvent<TwoPhaseCommit>| matches!(event, TraceEvent::Sent { from, to, .. } if !from.is_client() && !to.is_client());
-        sent += trace.happened.iter().filter(between_servers).count();
-        let deliveries = world.enabled_of(|kind| kind == ActionKind::Deliver);
-        let Some(delivery) = deliveries.first() else { return (forced, sent) };
-        world.apply(delivery, &mut trace).expect("the action is enabled");
-    }
-}
-
 /// §3, with two participants: a commit costs one forced record at the coordinator, plus two forced records and four
-/// messages per participant. An abort only costs a forced record at a participant that voted yes.
+/// messages per participant. An abort only costs a forced record at a participant that voted yes, and only that one is
+/// told. The other presumptions and the third phase are next to it.
 #[test]
 fn commits_and_aborts_cost_what_the_paper_says() {
-    assert_eq!(cost("transfer A B 30"), (5, 8));
-    assert_eq!(cost("transfer A B 130"), (1, 5), "only n3, which voted yes, is sent the abort");
+    for (setting, commit, abort) in [
+        ("presumption=0", (5, 8), (1, 5)),
+        ("presumption=1", (4, 6), (4, 6)),
+        ("presumption=2", (5, 8), (4, 6)),
+        ("three-phases=1", (8, 12), (1, 5)),
+    ] {
+        let cost = |amount: u32| {
+            let run =
+                Harness::with(&format!("servers=3 {setting}")).run(&format!("invoke c1 transfer A B {amount}\nsettle"));
+            (run.matches("  forces ").count(), run.matches("  sends n").count() - run.matches("  sends n1>c1").count())
+        };
+        assert_eq!([cost(30), cost(130)], [commit, abort], "{setting}");
+    }
 }
 
 /// Duplicates are outside the default fault model: a no vote isn't forced, so a duplicated `Prepare` can get a

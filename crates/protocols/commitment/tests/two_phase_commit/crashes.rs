@@ -2,10 +2,11 @@
 //! blocked and how the transfer ends. This test generates `docs/two-phase-commit-crashes.md`
 //! (`UPDATE_GOLDENFILES=1 cargo xtask test --family commitment`).
 
-use std::{env, fmt::Write as _, fs};
+use std::fmt::Write as _;
 
 use quorum_commitment::two_phase_commit::{COORDINATOR, Decision, TransactionState, TxId};
 use quorum_kernel::{NodeId, Status};
+use quorum_testing::files::check_golden;
 
 use crate::two_phase_commit::harness::{Harness, Queries};
 
@@ -105,7 +106,7 @@ fn crash(run: &Run, at: usize, after: usize, kept: (usize, usize)) -> Row {
     cluster.run("settle");
     let expected = expects_blocking(&cluster, node);
     fire_timers(&mut cluster, node);
-    let meanwhile = survivors(&cluster, node).map(|other| state(&cluster, other)).collect::<Vec<_>>();
+    let meanwhile = survivors(node).map(|other| state(&cluster, other)).collect::<Vec<_>>();
     assert_eq!(meanwhile.contains(&State::Blocked), expected, "{step}, after {after}: {}", cluster.logs());
     let committed = is_committed(&cluster);
     cluster.run(&format!("restart {node}\nsettle"));
@@ -121,7 +122,7 @@ fn crash(run: &Run, at: usize, after: usize, kept: (usize, usize)) -> Row {
     // Once a participant has sent its yes vote, crashing can't change the outcome.
     assert!(!votes_yes || committed == (run.title == COMMITS.title), "{step}, after {after}");
     let outcome = if ends == [State::Untouched; 2] { State::Untouched } else { outcome };
-    let others = survivors(&cluster, node).zip(meanwhile).map(|(other, state)| format!("{other} {}", state.label()));
+    let others = survivors(node).zip(meanwhile).map(|(other, state)| format!("{other} {}", state.label()));
     let meanwhile = others.collect::<Vec<_>>().join(", ");
     Row {
         step,
@@ -135,20 +136,14 @@ fn crash(run: &Run, at: usize, after: usize, kept: (usize, usize)) -> Row {
 /// Whether the theory predicts blocking: running participants are blocked exactly if the coordinator is down and all of
 /// them have voted yes without learning the decision (BHG §7.4).
 fn expects_blocking(cluster: &Harness, down: NodeId) -> bool {
-    let states = survivors(cluster, down).map(|other| cluster.world().node(other).disk.state_of(TX));
+    let states = survivors(down).map(|other| cluster.world().node(other).disk.state_of(TX));
     let states: Vec<_> = states.collect();
     down == COORDINATOR && states.iter().all(|state_of| matches!(state_of, Some(TransactionState::InDoubt(_))))
 }
 
-/// All participants except `down`.
-fn survivors(cluster: &Harness, down: NodeId) -> impl Iterator<Item = NodeId> + use<> {
-    cluster
-        .world()
-        .members()
-        .server_ids()
-        .filter(move |id| *id != COORDINATOR && *id != down)
-        .collect::<Vec<_>>()
-        .into_iter()
+/// Both participants, except `down`.
+fn survivors(down: NodeId) -> impl Iterator<Item = NodeId> {
+    [2, 3].map(NodeId::server).into_iter().filter(move |id| *id != down)
 }
 
 /// Fires every server's timers, in three rounds. Skips `except` if it's down.
@@ -234,14 +229,7 @@ fn table(run: &Run) -> String {
 #[test]
 fn the_table_in_the_docs_is_up_to_date() {
     let table = format!("{HEAD}{}{}", table(&COMMITS), table(&ABORTS));
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/two-phase-commit-crashes.md");
-    if env::var_os("UPDATE_GOLDENFILES").is_some_and(|value| value == "1") {
-        fs::write(path, &table).expect("the table can be written");
-    }
-    let saved = fs::read_to_string(path).expect("the table exists");
-    let difference = saved.lines().zip(table.lines()).find(|(old, new)| old != new);
-    assert_eq!(difference, None, "the table in the docs is out of date");
-    assert_eq!(saved.len(), table.len(), "the table in the docs has the wrong length");
+    check_golden("../../../docs/two-phase-commit-crashes.md", &table, "UPDATE_GOLDENFILES");
 }
 
 /// Without a crash, one run commits and the other aborts. Otherwise, the table wouldn't mean much.

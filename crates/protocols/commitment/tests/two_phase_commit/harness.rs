@@ -10,6 +10,10 @@ use quorum_testing::scripted::{self, Format};
 
 pub type Harness = scripted::Harness<TwoPhaseCommitFormat>;
 
+/// Both participants have voted yes, and their votes are in flight.
+pub const READY: &str =
+    "invoke c1 transfer A B 30\ndeliver c1>n1 Request#1\ndeliver n1>n2 Prepare#1\ndeliver n1>n3 Prepare#1";
+
 pub struct TwoPhaseCommitFormat;
 
 impl Format for TwoPhaseCommitFormat {
@@ -23,6 +27,7 @@ impl Format for TwoPhaseCommitFormat {
             Record::Aborted(tx) => format!("aborted {tx}"),
             Record::Commit { tx, call } => format!("commit {tx} for {} {}", call.client, call.serial),
             Record::End(tx) => format!("end {tx}"),
+            other => format!("{other:?}"),
         }
     }
 

@@ -3,15 +3,13 @@
 use quorum_commitment::two_phase_commit::TwoPhaseCommit;
 use quorum_kernel::{Condition, Inspect, Text, inspect::VoteState};
 
-use crate::two_phase_commit::harness::Harness;
+use crate::two_phase_commit::harness::{Harness, READY};
 
 fn becomes_true(before: &str, json: &str, run: &str) {
     Harness::of(3, 1).becomes_true(before, json, run);
 }
 
 const REQUESTED: &str = "invoke c1 transfer A B 30\ndeliver c1>n1 Request#1";
-const READY: &str =
-    "invoke c1 transfer A B 30\ndeliver c1>n1 Request#1\ndeliver n1>n2 Prepare#1\ndeliver n1>n3 Prepare#1";
 
 #[test]
 fn each_predicate_becomes_true() {

@@ -1,9 +1,11 @@
 //! Shared queries about the state of a world, and the texts that explain why a property is true or false.
 
+use quorum_common::view::member;
 use quorum_kernel::{Arg, NodeId, NodeRef, Status, Text, World, text};
 
 use crate::two_phase_commit::{
-    COORDINATOR, Decision, Ghost, OPENING, Participant, Record, State, TransactionState, TwoPhaseCommit, TxId, Vote,
+    COORDINATOR, Client, Coordinator, Decision, Ghost, OPENING, Participant, Record, State, TransactionState,
+    TwoPhaseCommit, TxId, Vote,
 };
 
 /// A decision, as a word for use in a sentence.
@@ -32,9 +34,12 @@ pub fn record(record: &Record) -> Text {
             text!("tpc-record-prepared", tx, delta = format!("{:+}", prepared.delta))
         }
         Record::Committed(tx) => text!("tpc-record-committed", tx),
-        Record::Aborted(tx) => text!("tpc-record-aborted", tx),
+        Record::Aborted(tx) | Record::Abort { tx, .. } => text!("tpc-record-aborted", tx),
         Record::Commit { tx, .. } => text!("tpc-record-commit", tx),
         Record::End(tx) => text!("tpc-record-end", tx),
+        Record::Collecting { tx, .. } => text!("tpc-record-collecting", tx),
+        Record::PreCommit { tx, .. } | Record::Leans(tx, Decision::Commit) => text!("tpc-record-pre-commit", tx),
+        Record::Leans(tx, Decision::Abort) => text!("tpc-record-pre-abort", tx),
     }
 }
 
@@ -49,12 +54,24 @@ pub fn in_doubt(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (NodeId, 
         .flat_map(|node| node.disk.in_doubt.iter().map(move |(tx, prepared)| (node.id, *tx, prepared.delta)))
 }
 
+/// The coordinator's memory, if it's running.
+pub fn coordinator(world: &World<TwoPhaseCommit>) -> Option<&Coordinator> {
+    if let Some(State::Coordinator(memory)) = world.node(COORDINATOR).state { Some(memory) } else { None }
+}
+
+/// A participant's memory, if it's running.
+pub fn participant<'a>(node: &NodeRef<'a, TwoPhaseCommit>) -> Option<&'a Participant> {
+    if let Some(State::Participant(memory)) = node.state { Some(memory) } else { None }
+}
+
+/// A client's memory, if it's running.
+pub fn client(world: &World<TwoPhaseCommit>, id: NodeId) -> Option<&Client> {
+    if let Some(State::Client(memory)) = member(world, id)?.state { Some(memory) } else { None }
+}
+
 /// How many transactions the coordinator is collecting votes for.
 pub fn collecting(world: &World<TwoPhaseCommit>) -> usize {
-    match world.node(COORDINATOR).state {
-        Some(State::Coordinator(coordinator)) => coordinator.collecting.len(),
-        _ => 0,
-    }
+    coordinator(world).map_or(0, |memory| memory.collecting.len())
 }
 
 /// Whether the coordinator's or a participant's log says that a transaction is committed.
@@ -78,11 +95,7 @@ pub fn opening(world: &World<TwoPhaseCommit>) -> i64 {
 /// Every running participant that's in doubt and has asked for the outcome without learning it.
 pub fn blocked(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (NodeId, TxId, &Participant)> {
     participants(world).filter(|node| node.status == Status::Up).flat_map(|node| {
-        let memory = match node.state {
-            Some(State::Participant(memory)) => Some(memory),
-            _ => None,
-        };
-        let asked = memory.into_iter().flat_map(|memory| memory.asked.keys().map(move |tx| (memory, *tx)));
+        let asked = participant(&node).into_iter().flat_map(|memory| memory.asked.keys().map(move |tx| (memory, *tx)));
         asked.filter(|(_, tx)| node.disk.in_doubt.contains_key(tx)).map(move |(memory, tx)| (node.id, tx, memory))
     })
 }

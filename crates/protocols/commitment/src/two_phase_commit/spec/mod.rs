@@ -220,10 +220,7 @@ fn fold_audits(ghost: &mut Shared<Ghost>, world: &World<TwoPhaseCommit>, happene
 }
 
 fn fold_commits(ghost: &mut Shared<Ghost>, _: &World<TwoPhaseCommit>, happened: &[TraceEvent<TwoPhaseCommit>]) {
-    let commits =
-        |(node, _, decision): &(NodeId, TxId, Decision)| *node == COORDINATOR && *decision == Decision::Commit;
-    let count = decisions(happened).filter(commits).count();
-    if count > 0 && ghost.commits == 0 {
+    if ghost.commits == 0 && decisions(happened).any(|(node, _, it)| node == COORDINATOR && it == Decision::Commit) {
         ghost.commits = 1;
     }
 }

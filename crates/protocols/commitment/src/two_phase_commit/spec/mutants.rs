@@ -2,8 +2,11 @@
 
 use quorum_kernel::Mutant;
 
-use super::searches::{ASK, AUDIT, CRASH_AND_ASK, OLD_REQUEST, PASSED_ON, TOO_MUCH, TWO_TIMEOUTS, TWO_TRANSFERS, only};
-use crate::two_phase_commit::{Config, Decision};
+use super::searches::{
+    ASK, AUDIT, AUDIT_AND_CRASH, CRASH_AND_ASK, OLD_REQUEST, PASSED_ON, PRE_COMMITTING, TOO_MUCH, TWO_TIMEOUTS,
+    TWO_TRANSFERS, only,
+};
+use crate::two_phase_commit::{Config, Decision, locks::Conflict, presumption::Presumption};
 
 /// The buggy variants, each with the property that it breaks, and the search that shows it.
 pub const MUTANTS: &[Mutant<Config>] = &[
@@ -40,4 +43,30 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("acks-before-saving", "no-reversal", only("no-reversal", CRASH_AND_ASK), |config| {
         config.bugs.acks_before_saving = true
     }),
+    Mutant::new("reads-past-locks", "audit-adds-up", AUDIT, |config| config.bugs.reads_past_locks = true),
+    Mutant::new("reads-promises", "audit-adds-up", AUDIT, |config| {
+        (config.bugs.reads_past_locks, config.bugs.reads_promises) = (true, true);
+    }),
+    Mutant::new("reads-at-once", "audit-adds-up", AUDIT, |config| {
+        (config.bugs.releases_read_locks, config.bugs.reads_at_once) = (true, true);
+    }),
+    Mutant::new("trusts-read-locks", "audit-adds-up", AUDIT_AND_CRASH, |config| config.bugs.trusts_read_locks = true),
+    Mutant::new("takes-locks", "one-decision", only("one-decision", TWO_TRANSFERS), |config| {
+        config.older = Conflict::Take
+    }),
+    Mutant::new("skips-collecting-record", "commit-needs-every-yes", CRASH_AND_ASK, |config| {
+        config.presumption = Presumption { logs_start: false, ..Presumption::COMMIT };
+    }),
+    Mutant::new("trusts-timeouts", "one-decision", PRE_COMMITTING, trust_timeouts),
+    Mutant::new("decides-by-own-phase", "one-decision", PRE_COMMITTING, |config| {
+        trust_timeouts(config);
+        config.bugs.decides_by_own_phase = true;
+    }),
 ];
+
+/// The rule of [`crate::three_phase_commit`]: a participant that gets no answer is the last one alive.
+fn trust_timeouts(config: &mut Config) {
+    config.three_phases = true;
+    config.cases.termination.alone_uncertain = Some(Decision::Abort);
+    config.cases.termination.alone_pre_committed = Some(Decision::Commit);
+}

@@ -40,6 +40,20 @@ pub const PASSED_ON: SearchPlan =
 /// A transfer during an audit.
 pub const AUDIT: SearchPlan = SearchPlan { requests: &["c1 audit", "c2 transfer B A 30"], ..TWO_TRANSFERS };
 
+/// The same, and a crash can lose a read lock.
+pub(super) const AUDIT_AND_CRASH: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Crash, 1), ..AUDIT };
+
+/// With three phases: the pre-commit is on its way, and three timers can expire too early.
+pub(super) const PRE_COMMITTING: SearchPlan = SearchPlan {
+    requests: &[],
+    budget: Budget::NONE.with(Fault::Fire, 3),
+    start: "
+        invoke c1 transfer A B 30; deliver c1>n1 Request#1; deliver n1>n2 Prepare#1; deliver n1>n3 Prepare#1
+        deliver n2>n1 Yes#1; deliver n3>n1 Yes#1
+    ",
+    ..ASK
+};
+
 /// A client crashes while n1 collects votes for its transfer, and asks for another one. One answer may be lost, so that
 /// the client asks again.
 pub const OLD_REQUEST: SearchPlan = SearchPlan {

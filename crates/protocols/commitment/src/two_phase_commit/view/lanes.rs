@@ -1,11 +1,12 @@
 //! Two views next to the cluster: transactions over time, and the servers' logs side by side.
 
 use quorum_kernel::{
-    Inspect, NodeId, NodeRef, Status, Text, TraceEvent, World,
+    Inspect, NodeId, NodeRef, Text, TraceEvent, World,
     inspect::{Board, BoardRow, Cell, Stroke, StrokeKind, Tone},
     text,
 };
 
+use super::picture;
 use crate::two_phase_commit::{COORDINATOR, Decision, Note, Record, TwoPhaseCommit, TxId, spec::explain};
 
 /// How many records of each log are shown. These are the newest ones.
@@ -33,20 +34,17 @@ fn in_doubt(tx: &TxId) -> StrokeKind {
 
 /// A mark for the record, and the bar that it starts or ends.
 fn record(record: &Record, forced: bool) -> Vec<StrokeKind> {
-    let (id, tx, tone) = match record {
-        Record::Boot => return Vec::new(),
-        Record::Prepared { tx, .. } => ("tpc-lane-prepared", tx, Tone::Grant),
-        Record::Committed(tx) => ("tpc-lane-committed", tx, Tone::Lead),
-        Record::Aborted(tx) => ("tpc-lane-aborted", tx, Tone::Refuse),
-        Record::Commit { tx, .. } => ("tpc-lane-commit", tx, Tone::Lead),
-        Record::End(tx) => ("tpc-lane-end", tx, Tone::Calm),
-    };
+    let Some(tx) = &record.transaction() else { return Vec::new() };
     let how = text!(if forced { "tpc-lane-forced" } else { "tpc-lane-unforced" });
-    let mark = StrokeKind::mark(text!(id, tx, how), tone);
+    let mark = |tone| StrokeKind::mark(text!("tpc-lane-record", record = explain::record(record), how), tone);
+    let end = StrokeKind::End { bar: tx.to_string(), label: None, tone: None };
     match record {
-        Record::Prepared { .. } => vec![in_doubt(tx), mark],
-        Record::Commit { .. } => vec![mark],
-        _ => vec![mark, StrokeKind::End { bar: tx.to_string(), label: None, tone: None }],
+        Record::Prepared { .. } => vec![in_doubt(tx), mark(Tone::Grant)],
+        Record::Commit { .. } => vec![mark(Tone::Lead)],
+        Record::Committed(_) => vec![mark(Tone::Lead), end],
+        Record::Aborted(_) | Record::Abort { .. } => vec![mark(Tone::Refuse), end],
+        Record::End(_) => vec![mark(Tone::Calm), end],
+        _ => vec![mark(Tone::Ask)],
     }
 }
 
@@ -78,13 +76,9 @@ fn row(node: &NodeRef<'_, TwoPhaseCommit>) -> BoardRow {
     } else {
         (disk.in_doubt.keys().map(|tx| text!("tpc-board-in-doubt", tx)).collect(), Tone::Ask)
     };
-    let (len, unforced) = (disk.log.len(), if node.status == Status::Down { 0 } else { node.unforced_writes });
-    let first = len.saturating_sub(RECORDS_SHOWN);
-    let records = disk.log.iter_from(first).zip(first..);
-    // Records that a crash could still lose are marked.
-    let line = |(record, index): (&Record, usize)| {
-        let id = if index + unforced < len { "tpc-board-record" } else { "tpc-board-unforced" };
-        text!(id, record = explain::record(record))
+    let records = picture::log(node).skip(disk.log.len().saturating_sub(RECORDS_SHOWN));
+    let line = |(record, is_saved): (&Record, bool)| {
+        text!(if is_saved { "tpc-board-record" } else { "tpc-board-unforced" }, record = explain::record(record))
     };
     BoardRow {
         node: node.id,

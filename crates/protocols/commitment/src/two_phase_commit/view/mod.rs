@@ -30,6 +30,10 @@ impl LabProtocol for TwoPhaseCommit {
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const CASES: &'static [quorum_kernel::CaseTable] = super::cases::TABLES;
+    const NAMED: &'static [(&'static str, &'static [&'static str])] =
+        &[("presumption", &["tpc-presumed-abort", "tpc-presumed-commit", "tpc-presumed-nothing"])];
+    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
+        &[&[("presumption", 1), ("wait-die", 1)], &[("presumption", 2)], &[("three-phases", 1)]];
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
@@ -61,17 +65,30 @@ impl Inspect for TwoPhaseCommit {
     const TEXTS: &'static str = "tpc";
     const RULES: &'static [Rule] = &[
         Rule::new("request", &["forgets-answer"]),
-        Rule::new("prepare", &[]),
-        Rule::new("vote", &["forgets-yes", "no-locks", "counts-promises", "commits-own-half"]),
+        Rule::new("prepare", &["skips-collecting-record"]),
+        Rule::new("vote", &["forgets-yes", "no-locks", "counts-promises", "commits-own-half", "takes-locks"]),
         Rule::new("commit", &["commit-before-record", "one-yes-commits"]),
         Rule::new("abort", &["silence-is-yes"]),
         Rule::new("finish", &["rechecks-at-commit", "acks-before-saving"]),
         Rule::new("forget", &["forgets-early"]),
-        Rule::new("ask", &["aborts-in-doubt", "commits-in-doubt", "commits-if-both-voted", "never-asks"]),
+        Rule::new(
+            "ask",
+            &[
+                "aborts-in-doubt",
+                "commits-in-doubt",
+                "commits-if-both-voted",
+                "never-asks",
+                "trusts-timeouts",
+                "decides-by-own-phase",
+            ],
+        ),
         Rule::new("presume", &["commits-without-record"]),
         Rule::new("help", &[]),
         Rule::new("restart", &[]),
-        Rule::new("audit", &["releases-read-locks"]),
+        Rule::new(
+            "audit",
+            &["releases-read-locks", "reads-past-locks", "reads-promises", "reads-at-once", "trusts-read-locks"],
+        ),
         Rule::new("client", &[]),
     ];
     const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
@@ -127,7 +144,7 @@ impl Inspect for TwoPhaseCommit {
 
     /// The votes on the two oldest transfers that the coordinator is collecting votes for.
     fn tallies(world: &World<Self>) -> Vec<Tally> {
-        let Some(State::Coordinator(coordinator)) = world.node(COORDINATOR).state else { return Vec::new() };
+        let Some(coordinator) = explain::coordinator(world) else { return Vec::new() };
         let transfers = coordinator.collecting.iter().filter(|(_, voting)| voting.call.command != Request::Audit);
         transfers.take(2).map(|(tx, collecting)| tally(world, *tx, collecting)).collect()
     }

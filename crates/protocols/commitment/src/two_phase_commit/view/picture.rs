@@ -8,7 +8,7 @@ use quorum_kernel::{
 };
 
 use crate::two_phase_commit::{
-    COORDINATOR, Decision, Message, Note, Record, State, TransactionState, TwoPhaseCommit, TxId, Vote,
+    COORDINATOR, Decision, Message, Note, Record, TransactionState, TwoPhaseCommit, TxId, Vote, spec::explain,
 };
 
 pub const PICTURE: PictureInfo<TwoPhaseCommit> = PictureInfo { draw, cargo };
@@ -54,13 +54,16 @@ pub fn has_forgotten(world: &World<TwoPhaseCommit>, tx: TxId) -> bool {
 
 /// The participants whose yes the coordinator has, while it collects votes.
 pub fn yes_votes(world: &World<TwoPhaseCommit>, tx: TxId) -> Vec<NodeId> {
-    let Some(State::Coordinator(own)) = world.node(COORDINATOR).state else { return Vec::new() };
+    let Some(own) = explain::coordinator(world) else { return Vec::new() };
     own.collecting.get(&tx).iter().flat_map(|it| it.yes.iter().copied()).collect()
 }
 
 fn coordinator(source: &Source<'_>, tx: TxId, participants: [NodeId; 2]) -> Voter {
-    let is_about =
-        |note: &&Note| matches!(note, Note::Decided { tx: own, .. } | Note::Forgot { tx: own } if *own == tx);
+    let is_about = |note: &&Note| match note {
+        Note::Decided { tx: own, .. } => *own == tx,
+        Note::Forgot { tx: own } => *own == tx && !source.world.config().presumption().acks_aborts,
+        _ => false,
+    };
     let decided = match source.notes_of(COORDINATOR).rev().find(is_about) {
         _ if !has_forgotten(source.world, tx) => Some(Decision::Commit),
         Some(Note::Decided { decision, .. }) => Some(*decision),

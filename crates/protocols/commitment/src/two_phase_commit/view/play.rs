@@ -5,17 +5,30 @@ use quorum_board::{
     Event, Playable,
     table::{Remark, Table, Wording},
 };
+use quorum_common::property::notes;
 use quorum_kernel::{Effect, Kinds, NodeId, Protocol, Text, TraceEvent, World, text};
 
 use super::table;
 use crate::two_phase_commit::{
-    COORDINATOR, Decision, Message, Note, Record, Request, Resolution, Timer, TransactionState, TwoPhaseCommit, TxId,
-    Vote, spec::explain,
+    COORDINATOR, Config, Decision, Message, Note, Record, Request, Resolution, Timer, TransactionState, TwoPhaseCommit,
+    TxId, Vote, spec::explain,
 };
 
 impl Playable for TwoPhaseCommit {
-    const LETTERS: &'static [&'static str] =
-        &["request", "reply", "prepare", "yes", "no", "commit", "abort", "ack", "inquiry", "uncertain", "audit"];
+    const LETTERS: &'static [&'static str] = &[
+        "request",
+        "reply",
+        "prepare",
+        "yes",
+        "no",
+        "commit",
+        "abort",
+        "ack",
+        "inquiry",
+        "uncertain",
+        "audit",
+        "pre-commit",
+    ];
     const IGNORES_WAITING_LETTERS: bool = true;
 
     fn letter(message: &Message) -> &'static str {
@@ -27,7 +40,8 @@ impl Playable for TwoPhaseCommit {
             Message::No(_) => "no",
             Message::Commit(_) => "commit",
             Message::Abort(_) => "abort",
-            Message::Ack(_) => "ack",
+            Message::Ack(_) | Message::PreCommitted(_) => "ack",
+            Message::PreCommit(_) => "pre-commit",
             Message::Inquiry(_) => "inquiry",
             Message::Uncertain(_) => "uncertain",
             Message::Read(_) | Message::Balance { .. } | Message::Release(_) => "audit",
@@ -61,7 +75,9 @@ impl Playable for TwoPhaseCommit {
                     Record::Boot => return None,
                     Record::Prepared { .. } => "log-yes",
                     Record::Committed(_) => "log-committed",
-                    Record::Aborted(_) => "log-aborted",
+                    Record::Aborted(_) | Record::Abort { .. } => "log-aborted",
+                    Record::Collecting { .. } => "log-start",
+                    Record::PreCommit { .. } | Record::Leans(..) => "log-phase",
                     Record::Commit { .. } => "log-commit",
                     Record::End(_) => "log-end",
                 };
@@ -95,12 +111,14 @@ impl Playable for TwoPhaseCommit {
     }
 
     fn timeout_words(world: &World<Self>, node: NodeId) -> Text {
-        let bugs = world.config().bugs;
+        let Config { bugs, cases, .. } = world.config();
+        let is_alone = explain::blocked(world).any(|(id, ..)| id == node);
         text!(match node {
             COORDINATOR if explain::collecting(world) > 0 => "tpc-board-stop-waiting",
             COORDINATOR => "tpc-board-repeat",
             _ if node.is_client() => "tpc-board-try-again",
-            _ if world.config().cases.silence.is_some() || bugs.never_asks => "tpc-board-stop-waiting",
+            _ if cases.silence.is_some() || bugs.never_asks || bugs.decides_by_own_phase => "tpc-board-stop-waiting",
+            _ if is_alone && cases.termination.alone_uncertain.is_some() => "tpc-board-stop-waiting",
             _ => "tpc-board-ask",
         })
     }
@@ -127,7 +145,10 @@ impl Playable for TwoPhaseCommit {
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {
         let remark = |happened: &TraceEvent<Self>| match happened {
             TraceEvent::Delivered { to, message, .. } => on_arrival(event, *to, message),
-            TraceEvent::Sent { from, message, .. } => on_vote(event, *from, message),
+            TraceEvent::Sent { from, message: Message::Yes(_) | Message::No(_), .. } => on_vote(event, *from),
+            TraceEvent::Sent { from, message: Message::Balance { balance, .. }, .. } => {
+                Some(Remark::says(*from, "read", text!("tpc-board-says-balance", balance)))
+            }
             TraceEvent::Noted { node: COORDINATOR, note } => coordinator_note(event, note),
             TraceEvent::Noted { node, note } => participant_note(event, *node, note),
             TraceEvent::Booted(node) => on_restart(event.after, *node),
@@ -147,7 +168,8 @@ fn words(message: &Message) -> Text {
         Message::No(_) => text!("tpc-board-no"),
         Message::Commit(_) => text!("tpc-letter-commit"),
         Message::Abort(_) => text!("tpc-letter-abort"),
-        Message::Ack(_) => text!("tpc-board-ack"),
+        Message::Ack(_) | Message::PreCommitted(_) => text!("tpc-board-ack"),
+        Message::PreCommit(_) => text!("tpc-letter-pre-commit"),
         Message::Inquiry(_) => text!("tpc-letter-inquiry"),
         Message::Uncertain(_) => text!("tpc-letter-uncertain"),
         Message::Read(_) => text!("tpc-letter-read"),
@@ -169,6 +191,8 @@ fn transaction(message: &Message) -> Option<TxId> {
         | Message::Inquiry(tx)
         | Message::Uncertain(tx)
         | Message::Read(tx)
+        | Message::PreCommit(tx)
+        | Message::PreCommitted(tx)
         | Message::Release(tx) => Some(*tx),
     }
 }
@@ -182,8 +206,24 @@ fn cause<'a>(event: &Event<'a, TwoPhaseCommit>) -> Option<&'a Message> {
 }
 
 /// What a server finds in its log when it's asked about a transaction, or told to commit it.
-fn on_arrival(Event { before, .. }: &Event<'_, TwoPhaseCommit>, node: NodeId, message: &Message) -> Option<Remark> {
-    let (rule, id) = match (message, before.node(node).disk.state_of(transaction(message)?)) {
+fn on_arrival(
+    Event { before, after, .. }: &Event<'_, TwoPhaseCommit>,
+    node: NodeId,
+    message: &Message,
+) -> Option<Remark> {
+    let (tx, server) = (transaction(message)?, after.node(node));
+    let is_pre_committed = server.disk.leaning(tx).map(|leaning| leaning == Decision::Commit);
+    let (rule, id) = match (message, before.node(node).disk.state_of(tx)) {
+        _ if explain::participant(&server).is_some_and(|memory| memory.waiting.contains_key(&tx)) => {
+            ("line", "tpc-board-says-in-line")
+        }
+        (Message::PreCommit(_), _) if is_pre_committed == Some(false) => {
+            return Some(Remark::refuses(node, "pre-abort", text!("tpc-board-says-pre-aborted")));
+        }
+        (Message::PreCommit(_) | Message::Inquiry(_) | Message::Uncertain(_), _) if is_pre_committed == Some(true) => {
+            ("pre-commit", "tpc-board-says-pre-committed")
+        }
+        (Message::Inquiry(_), _) if is_pre_committed == Some(false) => ("pre-abort", "tpc-board-says-pre-aborts"),
         (Message::Inquiry(tx), _) if node == COORDINATOR => ("presume", coordinator_answer(before, *tx)?),
         (Message::Inquiry(_), state) if let Some(verdict) = before.config().cases.help(state) => {
             ("help", advice(verdict))
@@ -204,13 +244,15 @@ fn on_arrival(Event { before, .. }: &Event<'_, TwoPhaseCommit>, node: NodeId, me
 }
 
 fn coordinator_answer(world: &World<TwoPhaseCommit>, tx: TxId) -> Option<&'static str> {
-    let memory = table::coordinator(world)?;
+    let memory = explain::coordinator(world)?;
     let cases = world.config().cases;
     Some(if memory.collecting.contains_key(&tx) {
         cases.collecting.map_or("tpc-board-says-undecided", advice)
     } else if memory.committing.contains_key(&tx) {
         cases.recorded.map_or("tpc-board-says-has-record", advice)
-    } else if cases.unknown == Some(Some(Decision::Commit)) {
+    } else if memory.aborting.contains_key(&tx) {
+        "tpc-board-says-knows-abort"
+    } else if cases.unknown.unwrap_or(Some(world.config().presumption().presumed)) == Some(Decision::Commit) {
         "tpc-board-says-presumes-commit"
     } else {
         cases.unknown.map_or("tpc-board-says-presumes-abort", advice)
@@ -227,14 +269,9 @@ fn advice(verdict: Option<Decision>) -> &'static str {
 }
 
 /// A participant only speaks once its vote is sent, because it can crash before that.
-fn on_vote(event: &Event<'_, TwoPhaseCommit>, node: NodeId, message: &Message) -> Option<Remark> {
-    if !matches!(message, Message::Yes(_) | Message::No(_)) {
-        return None;
-    }
-    let vote = event.happened.iter().find_map(|happened| match happened {
-        TraceEvent::Noted { note: Note::Voted { vote, .. }, .. } => Some(*vote),
-        _ => None,
-    })?;
+fn on_vote(event: &Event<'_, TwoPhaseCommit>, node: NodeId) -> Option<Remark> {
+    let vote = notes(event.happened)
+        .find_map(|(_, note)| if let Note::Voted { vote, .. } = note { Some(*vote) } else { None })?;
     let balance = event.before.node(node).disk.balance();
     Some(match vote {
         Vote::Yes if super::picture::has_locks(event.before) => {
@@ -251,15 +288,20 @@ fn coordinator_note(event: &Event<'_, TwoPhaseCommit>, note: &Note) -> Option<Re
     let bugs = event.before.config().bugs;
     let (rule, id) = match (note, cause(event)) {
         // After a restart, it only repeats an old decision.
-        (Note::Decided { .. }, _) if table::coordinator(event.before).is_none() => return None,
+        (Note::Decided { .. }, _) if explain::coordinator(event.before).is_none() => return None,
         (Note::Decided { .. }, Some(Message::Inquiry(_))) => return None,
+        (Note::Decided { decision: Decision::Commit, .. }, _) if event.before.config().three_phases => {
+            ("pre-commit", "tpc-board-says-majority")
+        }
         (Note::Decided { decision: Decision::Commit, .. }, Some(_)) if !bugs.one_yes_commits => {
             ("vote", "tpc-board-says-all-yes")
         }
         (Note::Decided { decision: Decision::Commit, .. }, _) => ("vote", "tpc-board-says-enough"),
         (Note::Decided { decision: Decision::Abort, .. }, Some(_)) => ("vote", "tpc-board-says-refused"),
         (Note::Decided { decision: Decision::Abort, .. }, None) => ("vote", "tpc-board-says-overdue"),
-        (Note::Forgot { .. }, _) if bugs.forgets_early => ("presume", "tpc-board-says-forgets-early"),
+        (Note::Forgot { .. }, cause) if !matches!(cause, Some(Message::Ack(_))) => {
+            ("presume", "tpc-board-says-forgets-early")
+        }
         (Note::Forgot { .. }, _) => ("presume", "tpc-board-says-forgets"),
         _ => return None,
     };
@@ -274,6 +316,10 @@ fn participant_note(event: &Event<'_, TwoPhaseCommit>, node: NodeId, note: &Note
     };
     let (rule, id) = match (decision, cause(event)) {
         (Decision::Commit, Some(Message::Commit(_))) => ("vote", "tpc-board-says-committed"),
+        (_, None | Some(Message::PreCommit(_) | Message::Uncertain(_))) if event.before.config().three_phases => {
+            let id = if cause(event).is_some() { "tpc-board-says-agreed" } else { "tpc-board-says-alone" };
+            return Some(Remark::says(node, "terminate", text!(id, decision = explain::decision(*decision))));
+        }
         (Decision::Commit, Some(Message::Prepare { .. })) => ("vote", "tpc-board-says-own-half"),
         (Decision::Commit, Some(Message::Uncertain(_))) => ("ask", "tpc-board-says-both-voted"),
         (Decision::Commit, None) => ("ask", "tpc-board-says-guesses-commit"),
@@ -289,6 +335,8 @@ fn on_restart(world: &World<TwoPhaseCommit>, node: NodeId) -> Option<Remark> {
     let disk = world.node(node).disk;
     let id = if !disk.committing.is_empty() {
         "tpc-board-says-back-committing"
+    } else if node == COORDINATOR && explain::coordinator(world).is_some_and(|memory| !memory.aborting.is_empty()) {
+        "tpc-board-says-back-aborting"
     } else if !disk.in_doubt.is_empty() {
         "tpc-board-says-back-in-doubt"
     } else {

@@ -4,8 +4,11 @@ use quorum_common::condition::fits;
 use quorum_kernel::{Constraints, Monitor, NodeId, ProtocolCondition, Text, World, text};
 use serde::Deserialize;
 
-use super::table::coordinator;
-use crate::two_phase_commit::{COORDINATOR, Outcome, Record, State, TwoPhaseCommit, bank::Account, spec::explain};
+use crate::two_phase_commit::{
+    COORDINATOR, Outcome, Record, TwoPhaseCommit,
+    bank::Account,
+    spec::explain::{self, coordinator},
+};
 
 /// A condition that a lesson can check.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, quorum_kernel::Describe)]
@@ -86,12 +89,13 @@ fn once() -> u32 {
 
 impl ProtocolCondition<TwoPhaseCommit> for Predicate {
     fn holds(&self, world: &World<TwoPhaseCommit>, _: &Monitor<TwoPhaseCommit>) -> bool {
+        let last_answer = |id: &NodeId| explain::client(world, *id)?.last_answer;
         match self {
             Predicate::Collecting { yes_at_least } => coordinator(world)
                 .is_some_and(|memory| memory.collecting.values().any(|voting| voting.yes.len() >= *yes_at_least)),
-            Predicate::Idle {} => {
-                coordinator(world).is_some_and(|memory| memory.collecting.is_empty() && memory.committing.is_empty())
-            }
+            Predicate::Idle {} => coordinator(world).is_some_and(|memory| {
+                memory.collecting.is_empty() && memory.committing.is_empty() && memory.aborting.is_empty()
+            }),
             Predicate::InDoubt { node } => explain::in_doubt(world).any(|(id, ..)| fits(node, id)),
             Predicate::Blocked { node } => explain::blocked(world).any(|(id, ..)| fits(node, id)),
             Predicate::Uncertain { node } => explain::blocked(world)
@@ -104,13 +108,13 @@ impl ProtocolCondition<TwoPhaseCommit> for Predicate {
             Predicate::Balance { node, is } => {
                 explain::participants(world).any(|server| server.id == *node && server.disk.balance() == *is)
             }
-            Predicate::Told { client, outcome } => match last_answer(world, *client) {
+            Predicate::Told { client, outcome } => match last_answer(client) {
                 Some(Outcome::Committed) => *outcome == OutcomeName::Committed,
                 Some(Outcome::Aborted) => *outcome == OutcomeName::Aborted,
                 _ => false,
             },
             Predicate::Audited { client, total } => {
-                matches!(last_answer(world, *client), Some(Outcome::Total(found)) if fits(total, found))
+                matches!(last_answer(client), Some(Outcome::Total(found)) if fits(total, found))
             }
         }
     }
@@ -153,20 +157,12 @@ impl ProtocolCondition<TwoPhaseCommit> for Predicate {
 impl Record {
     fn kind(&self) -> Option<RecordKind> {
         match self {
-            Record::Boot => None,
+            Record::Boot | Record::Collecting { .. } | Record::PreCommit { .. } | Record::Leans(..) => None,
             Record::Prepared { .. } => Some(RecordKind::Prepared),
             Record::Committed(_) => Some(RecordKind::Committed),
-            Record::Aborted(_) => Some(RecordKind::Aborted),
+            Record::Aborted(_) | Record::Abort { .. } => Some(RecordKind::Aborted),
             Record::Commit { .. } => Some(RecordKind::Commit),
             Record::End(_) => Some(RecordKind::End),
         }
-    }
-}
-
-/// A client's last answer.
-fn last_answer(world: &World<TwoPhaseCommit>, id: NodeId) -> Option<Outcome> {
-    match world.nodes().find(|node| node.id == id)?.state {
-        Some(State::Client(client)) => client.last_answer,
-        _ => None,
     }
 }

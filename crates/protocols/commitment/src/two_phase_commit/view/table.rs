@@ -1,13 +1,14 @@
 //! Two-phase commit as a table: each participant's coins and padlock, and below them every server's log, line by line.
 
 use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
-use quorum_common::session::Call;
+use quorum_common::{property::notes, session::Call};
 use quorum_kernel::{NodeId, NodeRef, Status, Text, TraceEvent, World, text};
 
 use super::picture::{self, has_forgotten, has_locks, yes_votes};
 use crate::two_phase_commit::{
-    COORDINATOR, Coordinator, Decision, Message, Note, Outcome, Record, Request, State, Timer, TransactionState,
-    Transfer, TwoPhaseCommit, TxId, spec::explain,
+    COORDINATOR, Coordinator, Decision, Message, Note, Outcome, Record, Request, Timer, TransactionState, Transfer,
+    TwoPhaseCommit, TxId,
+    spec::explain::{self, coordinator},
 };
 
 /// One transfer writes two lines on each server, so the table doesn't change its shape during the first one.
@@ -15,13 +16,6 @@ const ROWS_MIN: usize = 2;
 
 /// Of longer logs, only the newest lines are shown.
 const ROWS_MAX: usize = 4;
-
-pub fn coordinator(world: &World<TwoPhaseCommit>) -> Option<&Coordinator> {
-    match world.node(COORDINATOR).state {
-        Some(State::Coordinator(memory)) => Some(memory),
-        _ => None,
-    }
-}
 
 /// The number that tells a transaction's letters and records from those of another person's.
 pub fn color(world: &World<TwoPhaseCommit>, tx: TxId) -> Option<u32> {
@@ -37,9 +31,12 @@ pub fn record_words(record: &Record) -> Option<Text> {
         }
         Record::Prepared { prepared, .. } => text!("tpc-board-log-takes", amount = prepared.delta),
         Record::Committed(_) => text!("tpc-board-log-committed"),
-        Record::Aborted(_) => text!("tpc-board-log-aborted"),
+        Record::Aborted(_) | Record::Abort { .. } => text!("tpc-board-log-aborted"),
         Record::Commit { .. } => text!("tpc-board-log-commit"),
         Record::End(_) => text!("tpc-board-log-end"),
+        Record::Collecting { .. } => text!("tpc-board-log-collecting"),
+        Record::PreCommit { .. } | Record::Leans(_, Decision::Commit) => text!("tpc-board-log-pre-commit"),
+        Record::Leans(_, Decision::Abort) => text!("tpc-board-log-pre-abort"),
     })
 }
 
@@ -56,18 +53,25 @@ pub fn draw(world: &World<TwoPhaseCommit>, past: &[TraceEvent<TwoPhaseCommit>]) 
         number: u32::try_from(index + 1).ok(),
         verdict: None,
     };
-    let alarm =
-        overdraft(world).or_else(|| transfers(past).find_map(|(tx, call)| split(world, past, tx, call.command)));
+    let alarm = overdraft(world)
+        .or_else(|| notes(past).find_map(|(_, note)| damage(world, past, note)))
+        .or_else(|| deadlock(world));
     let people = world.members().client_ids().map(|client| person(world, past, client, alarm.is_some())).collect();
     Table { people, rows: (first..end).map(row).collect(), columns, ring: None, alarm }
 }
 
-/// The transfers that the coordinator has begun, oldest first.
-fn transfers(past: &[TraceEvent<TwoPhaseCommit>]) -> impl Iterator<Item = (TxId, &Call<Transfer>)> {
-    past.iter().filter_map(|event| match event {
-        TraceEvent::Noted { note: Note::Began { tx, call }, .. } => Some((*tx, call)),
+/// The person whose transfer or audit this is.
+fn owner(past: &[TraceEvent<TwoPhaseCommit>], wanted: TxId) -> Option<NodeId> {
+    notes(past).find_map(|(_, note)| match note {
+        Note::Began { tx, call: Call { client, .. } } | Note::Audits { tx, client } if *tx == wanted => Some(*client),
         _ => None,
     })
+}
+
+/// The transaction that holds a running participant's lock, and the first one that waits for it.
+fn line(server: &NodeRef<'_, TwoPhaseCommit>) -> Option<(TxId, TxId)> {
+    let memory = explain::participant(server)?;
+    Some((*server.disk.in_doubt.keys().chain(&memory.readers).next()?, *memory.waiting.keys().next()?))
 }
 
 fn column(
@@ -78,15 +82,21 @@ fn column(
     let column = Column { cells: log(world, past, server), ..Column::of(server.id) };
     if server.id == COORDINATOR {
         let (at, status) = coordinator(world).map(|memory| progress(world, memory)).unzip();
-        let names = vec![text!("tpc-board-phase-vote"), text!("tpc-board-phase-commit")];
+        let mut names = vec![text!("tpc-board-phase-vote"), text!("tpc-board-phase-commit")];
+        if world.config().three_phases {
+            names.insert(1, text!("tpc-board-log-pre-commit"));
+        }
         return Column { status, exhibits: vec![Exhibit::Phases { names, at: at.flatten() }], ..column };
     }
     let promised: Vec<_> = server.disk.in_doubt.values().map(|prepared| prepared.delta).collect();
     let is_in_doubt = !promised.is_empty();
-    let is_read = matches!(server.state, Some(State::Participant(memory)) if !memory.readers.is_empty());
+    let is_read = explain::participant(server).is_some_and(|memory| !memory.readers.is_empty());
     let is_locked = is_read || is_in_doubt && has_locks(world);
+    let waits = line(server).and_then(|(holder, next)| {
+        Some(text!("tpc-board-waits-for", node = owner(past, next)?, holder = owner(past, holder)?))
+    });
     Column {
-        status: is_in_doubt.then(|| text!("tpc-board-is-in-doubt")),
+        status: waits.or(is_in_doubt.then(|| text!("tpc-board-is-in-doubt"))),
         exhibits: vec![Exhibit::Coins { balance: server.disk.balance(), promised, is_locked }],
         ..column
     }
@@ -94,11 +104,16 @@ fn column(
 
 /// The phase of the coordinator's oldest open transaction, and how far it is.
 fn progress(world: &World<TwoPhaseCommit>, memory: &Coordinator) -> (Option<usize>, Text) {
+    let confirmed = |count: usize| text!("tpc-board-counts-acks", count);
     if let Some((tx, collecting)) = memory.collecting.iter().next() {
+        if world.node(COORDINATOR).disk.leaning(*tx).is_some() {
+            return (Some(1), confirmed(collecting.yes.len()));
+        }
         let needed = collecting.call.command.participants(world.members()).len();
         (Some(0), text!("tpc-board-counts-votes", count = yes_votes(world, *tx).len(), needed))
-    } else if let Some(missing) = memory.committing.values().next() {
-        (Some(1), text!("tpc-board-counts-acks", count = 2_usize.saturating_sub(missing.len())))
+    } else if let Some(missing) = memory.committing.values().chain(memory.aborting.values()).next() {
+        let phase = memory.aborting.is_empty().then_some(1 + usize::from(world.config().three_phases));
+        (phase, confirmed(2_usize.saturating_sub(missing.len())))
     } else {
         (None, text!("tpc-board-has-no-work"))
     }
@@ -129,7 +144,7 @@ fn log(
         }
     }
     let token = |record: &Record| {
-        let era = transaction(record).and_then(|tx| color(world, tx));
+        let era = record.transaction().and_then(|tx| color(world, tx));
         Token { words: record_words(record), era, ..Token::default() }
     };
     let cell = |(record, is_saved): (&Record, bool)| {
@@ -148,15 +163,36 @@ fn log(
     lines.into_iter().map(line).collect()
 }
 
-fn transaction(record: &Record) -> Option<TxId> {
-    match record {
-        Record::Boot => None,
-        Record::Prepared { tx, .. }
-        | Record::Commit { tx, .. }
-        | Record::Committed(tx)
-        | Record::Aborted(tx)
-        | Record::End(tx) => Some(*tx),
+/// What has gone wrong with the transfer or the answer that a note is about.
+fn damage(world: &World<TwoPhaseCommit>, past: &[TraceEvent<TwoPhaseCommit>], note: &Note) -> Option<Text> {
+    match note {
+        Note::Began { tx, call } => split(world, past, *tx, call.command),
+        Note::Answered { outcome: Outcome::Total(total), .. } if *total != explain::opening(world) => {
+            Some(text!("tpc-board-alarm-total", total, real = explain::opening(world)))
+        }
+        _ => None,
     }
+}
+
+/// Requests are in a deadlock if each one that holds a line's lock waits in another line.
+fn deadlock(world: &World<TwoPhaseCommit>) -> Option<Text> {
+    let lines = Vec::from_iter(world.servers().filter_map(|server| line(&server)));
+    let is_circle = lines.iter().all(|(holder, _)| lines.iter().any(|(_, next)| next == holder));
+    (is_circle && !lines.is_empty()).then(|| text!("tpc-board-alarm-deadlock"))
+}
+
+/// The messages between servers and the forced writes so far.
+fn costs(past: &[TraceEvent<TwoPhaseCommit>]) -> Vec<Exhibit> {
+    let (mut letters, mut writes) = (0, 0);
+    for event in past {
+        match event {
+            TraceEvent::Sent { from, to, .. } if !from.is_client() && !to.is_client() => letters += 1,
+            TraceEvent::Wrote { write, forced: true, .. } if *write != Record::Boot => writes += 1,
+            _ => {}
+        }
+    }
+    let counts = [("tpc-board-cost-letters", letters), ("tpc-board-cost-writes", writes)];
+    counts.map(|(id, number)| Exhibit::Era { caption: text!(id), number }).into()
 }
 
 fn overdraft(world: &World<TwoPhaseCommit>) -> Option<Text> {
@@ -185,10 +221,7 @@ fn split(
         None if world.node(node).status == Status::Up && !is_pending(node) => Some(Decision::Abort),
         _ => None,
     };
-    let was_decided = |wanted: Decision| {
-        let note = Note::Decided { tx, decision: wanted };
-        past.iter().any(|event| matches!(event, TraceEvent::Noted { note: own, .. } if *own == note))
-    };
+    let was_decided = |decision| notes(past).any(|(_, note)| *note == Note::Decided { tx, decision });
     let amount = transfer.amount;
     match transfer.participants().map(outcome) {
         [Some(Decision::Commit), Some(Decision::Abort)] => Some(text!("tpc-board-alarm-gone", amount)),
@@ -199,12 +232,8 @@ fn split(
 }
 
 fn person(world: &World<TwoPhaseCommit>, past: &[TraceEvent<TwoPhaseCommit>], node: NodeId, is_hurt: bool) -> Person {
-    let (call, answer) = match world.node(node).state {
-        Some(State::Client(client)) => (client.call, client.last_answer),
-        _ => (None, None),
-    };
-    let is_own = |open: TxId| transfers(past).any(|(tx, call)| tx == open && call.client == node);
-    let is_open = explain::in_doubt(world).any(|(_, tx, _)| is_own(tx));
+    let (call, answer) = explain::client(world, node).map_or((None, None), |client| (client.call, client.last_answer));
+    let is_open = explain::in_doubt(world).any(|(_, tx, _)| owner(past, tx) == Some(node));
     let is_cut_off = world.timers(node).any(|timer| *timer == Timer::Retry);
     let unless_open = |mood| if is_open { Mood::Waiting } else { mood };
     let (status, mood) = match (call, answer) {
@@ -220,5 +249,17 @@ fn person(world: &World<TwoPhaseCommit>, past: &[TraceEvent<TwoPhaseCommit>], no
         (None, Some(Outcome::Total(total))) => (text!("tpc-board-has-total", total), Mood::Happy),
         (None, None) => (text!("tpc-board-is-idle"), Mood::Calm),
     };
-    Person::new(node, status, if is_hurt { Mood::Hurt } else { mood })
+    let balance = |event: &TraceEvent<TwoPhaseCommit>| match event {
+        TraceEvent::Sent { from, message: Message::Balance { tx, balance }, .. } if owner(past, *tx) == Some(node) => {
+            Some((*from, Token::saying(text!("tpc-board-money", amount = balance))))
+        }
+        _ => None,
+    };
+    // Among several people, the costs would be mixed up.
+    let shows_costs = world.config().shows_costs && world.members().clients == 1;
+    Person {
+        heard: past.iter().filter_map(balance).collect(),
+        exhibits: if shows_costs { costs(past) } else { Vec::new() },
+        ..Person::new(node, status, if is_hurt { Mood::Hurt } else { mood })
+    }
 }
