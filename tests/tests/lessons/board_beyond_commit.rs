@@ -11,8 +11,8 @@ fn a_win_shows_its_damage_and_its_costs() {
     for (step, alarm, costs) in [
         ("halfway", "Counted $230, but there’s $200!", &[][..]),
         ("circle", "Deadlock! No money moves.", &[]),
-        ("cheap-commit", "$150 from nowhere!", &[9, 1]),
-        ("only-silent", "$30 has vanished!", &[12, 7]),
+        ("cheap-commit", "$150 from nowhere!", &[8, 2]),
+        ("only-silent", "$30 has vanished!", &[13, 7]),
     ] {
         let index = game.steps.iter().position(|it| it.id() == step).expect(step);
         let arena = game.arena(board, index).expect(step);

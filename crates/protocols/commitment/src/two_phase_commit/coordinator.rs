@@ -196,17 +196,10 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         let Some(audit) = self.state.collecting.get(&tx) else { return };
         let participants = audit.call.command.participants(self.config.members);
         match participants.iter().find(|node| !audit.read.contains_key(node)) {
-            Some(_) if self.config.bugs.reads_at_once => {
-                for node in participants.into_iter().filter(|_| audit.read.is_empty()) {
-                    self.fx.send(node, Message::Read(tx));
-                }
-            }
+            Some(_) if self.config.bugs.reads_at_once && !audit.read.is_empty() => {}
+            Some(_) if self.config.bugs.reads_at_once => self.send_all(participants, &Message::Read(tx)),
             Some(next) => self.fx.send(*next, Message::Read(tx)),
-            None => {
-                for node in participants {
-                    self.fx.send(node, Message::Release(tx));
-                }
-            }
+            None => self.send_all(participants, &Message::Release(tx)),
         }
     }
 
@@ -246,11 +239,11 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         };
         let record = Record::Commit { tx, call: Call { client, serial, command: transfer } };
         if self.config.bugs.commit_before_record {
-            self.announce(tx, transfer.participants());
+            self.send_all(transfer.participants(), &Message::Commit(tx));
             self.fx.force(record);
         } else {
             self.fx.force(record);
-            self.announce(tx, transfer.participants());
+            self.send_all(transfer.participants(), &Message::Commit(tx));
         }
         self.fx.note(Note::Decided { tx, decision: Decision::Commit });
         self.answer(client, serial, Outcome::Committed);
@@ -262,9 +255,10 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         }
     }
 
-    fn announce(&mut self, tx: TxId, participants: [NodeId; 2]) {
+    #[track_caller]
+    pub(super) fn send_all(&mut self, participants: impl IntoIterator<Item = NodeId>, message: &Message) {
         for node in participants {
-            self.fx.send(node, Message::Commit(tx));
+            self.fx.send(node, message.clone());
         }
     }
 
@@ -293,9 +287,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
             _ => self.fx.write(Record::Aborted(tx)),
         }
         self.fx.note(Note::Decided { tx, decision: Decision::Abort });
-        for node in participants {
-            self.fx.send(node, Message::Abort(tx));
-        }
+        self.send_all(participants, &Message::Abort(tx));
         self.answer(call.client, call.serial, Outcome::Aborted);
     }
 

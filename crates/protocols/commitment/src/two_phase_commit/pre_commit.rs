@@ -35,9 +35,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         if !collecting.yes.is_empty() {
             return self.commit(tx);
         }
-        for node in collecting.call.command.participants(self.config.members) {
-            self.fx.send(node, Message::PreCommit(tx));
-        }
+        self.send_all(collecting.call.command.participants(self.config.members), &Message::PreCommit(tx));
     }
 }
 

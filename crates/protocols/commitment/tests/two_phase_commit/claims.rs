@@ -3,7 +3,7 @@
 
 use quorum_commitment::two_phase_commit::{Decision, TwoPhaseCommit};
 use quorum_kernel::{LabProtocol, Property, Spec};
-use quorum_testing::scripted::choice;
+use quorum_testing::{scripted::choice, timed::Cluster};
 
 use crate::two_phase_commit::harness::{Harness, Queries, READY};
 
@@ -97,9 +97,10 @@ fn commits_and_aborts_cost_what_the_paper_says() {
         ("three-phases=1", (8, 12), (1, 5)),
     ] {
         let cost = |amount: u32| {
-            let run =
-                Harness::with(&format!("servers=3 {setting}")).run(&format!("invoke c1 transfer A B {amount}\nsettle"));
-            (run.matches("  forces ").count(), run.matches("  sends n").count() - run.matches("  sends n1>c1").count())
+            let mut cluster = Cluster::<TwoPhaseCommit>::with(&format!("3 {setting}"));
+            let costs = cluster.play(&format!("invoke c1 transfer A B {amount}; 2000")).run.costs();
+            // That includes the boot counts of n1 and c1, and c1's request and reply.
+            (costs.forced_writes - 2, costs.messages - 2)
         };
         assert_eq!([cost(30), cost(130)], [commit, abort], "{setting}");
     }
