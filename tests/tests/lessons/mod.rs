@@ -7,6 +7,7 @@ mod board_cart;
 mod board_chat;
 mod board_chats;
 mod board_checkout;
+mod board_dynamo_ring;
 mod board_kafka;
 mod board_parts;
 mod board_pbft;

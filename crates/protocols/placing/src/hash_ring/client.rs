@@ -15,7 +15,7 @@ use serde::Serialize;
 
 use super::{
     Config, Epoch, HashRing, Item, Message, Nodes, Note, Outcome, Reply, Request, Timer, VIEW_COORDINATOR, Version,
-    View,
+    View, if_used::IfUsed,
 };
 use crate::Handler;
 
@@ -29,6 +29,13 @@ pub struct Client {
     pub queue: VecDeque<Request>,
     /// The latest answer.
     pub last_answer: Option<Reply>,
+    /// The current request's substitutes, each with its owner. A node only stands in for one, so that two
+    /// acknowledgements mean two disks.
+    #[serde(skip_serializing_if = "IfUsed::is_unused")]
+    pub substitutes: IfUsed<Vec<(NodeId, NodeId)>>,
+    /// The number of its last version. A sloppy quorum can miss that version, which mustn't be used twice.
+    #[serde(skip_serializing_if = "IfUsed::is_unused")]
+    pub last_number: IfUsed<u32>,
 }
 
 /// A request in progress.
@@ -63,7 +70,9 @@ impl Client {
     /// A client that has just booted. `boot` counts its boots, from 1. It knows the view from the start of the run.
     pub fn new(config: &Config, boot: u32) -> Self {
         let serial = Serial { boot, number: 0 };
-        Self { serial, view: config.first_view(), call: None, queue: VecDeque::new(), last_answer: None }
+        let (substitutes, last_number) = Default::default();
+        let view = config.first_view();
+        Self { serial, view, call: None, queue: VecDeque::new(), last_answer: None, substitutes, last_number }
     }
 
     /// How many of its requests have been answered since it booted.
@@ -83,8 +92,8 @@ impl Handler<'_, '_, HashRing, Client> {
             Input::Request(request) => self.begin(request),
             Input::Message { from, message } => self.message(from, message),
             Input::Timer(Timer::Retry) if self.config.bugs.skips_silent => self.skip_silent_owners(),
-            Input::Timer(Timer::Retry) => self.send(),
-            Input::Timer(Timer::Resend) => unreachable!("only for the view coordinator"),
+            Input::Timer(Timer::Retry) => self.retry(),
+            Input::Timer(Timer::Resend | Timer::Handoff) => unreachable!("only for servers"),
             Input::Disconnected(_) => unreachable!("these channels are not FIFO"),
         }
     }
@@ -112,6 +121,7 @@ impl Handler<'_, '_, HashRing, Client> {
             self.take_back_skipped_owners();
         }
         self.state.serial.number += 1;
+        self.state.substitutes.0.clear();
         let phase = if let Request::Change(_) = request {
             Phase::Changing
         } else {
@@ -122,7 +132,7 @@ impl Handler<'_, '_, HashRing, Client> {
         self.send();
     }
 
-    /// Sends the current round's message to every owner that hasn't answered yet.
+    /// Sends the current round's message to every owner that hasn't answered yet, and to its substitutes.
     pub(super) fn send(&mut self) {
         let view = self.state.view;
         let serial = self.state.serial;
@@ -139,15 +149,33 @@ impl Handler<'_, '_, HashRing, Client> {
                 for owner in self.query_view(request).owners(&self.config.places, key).minus(*heard).iter() {
                     self.fx.send(owner, Message::Query { view, serial, key: key.clone() });
                 }
+                for (substitute, _) in self.awaited_substitutes() {
+                    self.fx.send(substitute, Message::Query { view, serial, key: key.clone() });
+                }
             }
             (Request::Put { key, .. } | Request::Get { key }, Phase::Storing { item, holding }) => {
                 for owner in self.write_view().owners(&self.config.places, key).minus(*holding).iter() {
                     self.fx.send(owner, Message::Store { view, serial, key: key.clone(), item: item.clone() });
                 }
+                for (substitute, owner) in self.awaited_substitutes() {
+                    let (key, item) = (key.clone(), item.clone());
+                    self.fx.send(substitute, Message::StoreFor { view, serial, owner, key, item });
+                }
             }
             (_, Phase::Changing) => unreachable!("only for membership changes"),
         }
         self.fx.set_timer(Timer::Retry, self.config.retry.clone());
+    }
+
+    /// The owners that haven't answered in the current round.
+    pub(super) fn silent_owners(&self) -> Nodes {
+        let Some(Call { request, phase }) = &self.state.call else { return Nodes::NONE };
+        match (request.key(), phase) {
+            (Some(key), Phase::Querying { heard: answered, .. } | Phase::Storing { holding: answered, .. }) => {
+                self.state.view.owners(&self.config.places, key).minus(*answered)
+            }
+            _ => Nodes::NONE,
+        }
     }
 
     /// The view whose owners have to store a value. While keys are being handed over, that includes both the current
@@ -162,14 +190,16 @@ impl Handler<'_, '_, HashRing, Client> {
         self.state.view.narrowed(if matches!(request, Request::Get { .. }) { cases.read } else { cases.look })
     }
 
-    /// First round: an owner answers with its value.
-    fn value(&mut self, from: NodeId, item: Option<Item>) {
+    /// First round: an owner answers with its value. A substitute's answer counts for its owner, but not as that
+    /// owner's copy, because the hint can be for another one.
+    pub(super) fn value(&mut self, from: NodeId, item: Option<Item>) {
         self.fx.rule("query");
+        let owner = self.state.owner_behind(from);
         let Some(Call { request, phase: Phase::Querying { heard, holding, found } }) = &mut self.state.call else {
             // This answer is late: a quorum has already ended the first round.
             return;
         };
-        *heard = heard.with(from);
+        *heard = heard.with(owner);
         // A missing value is older than any other.
         let version = |item: &Option<Item>| item.as_ref().map(|item| item.version);
         match version(&item).cmp(&version(found)) {
@@ -194,7 +224,10 @@ impl Handler<'_, '_, HashRing, Client> {
         }
         match (&request, found) {
             (Request::Put { value, .. }, found) => {
-                let number = found.map_or(0, |item| item.version.number) + 1;
+                let number = found.map_or(0, |item| item.version.number).max(self.state.last_number.0) + 1;
+                if self.config.sloppy {
+                    self.state.last_number.0 = number;
+                }
                 let version = Version { number, client: self.id, boot: self.state.serial.boot };
                 self.store(Item { version, value: value.clone() }, Nodes::NONE);
             }
@@ -212,12 +245,12 @@ impl Handler<'_, '_, HashRing, Client> {
     }
 
     /// Second round: an owner has the value, or a newer one.
-    fn stored(&mut self, from: NodeId) {
+    pub(super) fn stored(&mut self, from: NodeId) {
         self.fx.rule("store");
-        let by = self.write_view();
+        let (by, owner) = (self.write_view(), self.state.owner_behind(from));
         // An acknowledgement that arrives after the quorum's is no longer needed.
         let Some(Call { request, phase: Phase::Storing { item, holding } }) = &mut self.state.call else { return };
-        *holding = holding.with(from);
+        *holding = holding.with(owner);
         let done = request.key().is_some_and(|key| by.is_quorum(&self.config.places, key, *holding));
         if done {
             let item = item.clone();
@@ -268,6 +301,7 @@ impl Handler<'_, '_, HashRing, Client> {
 
     /// Forgets the answers in the current round, and asks again.
     pub(super) fn restart_round(&mut self) {
+        self.state.substitutes.0.clear();
         match &mut self.state.call {
             Some(Call { phase: phase @ Phase::Querying { .. }, .. }) => *phase = QUERYING,
             Some(Call { phase: Phase::Storing { holding, .. }, .. }) => *holding = Nodes::NONE,

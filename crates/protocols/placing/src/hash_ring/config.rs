@@ -2,7 +2,10 @@
 
 use quorum_kernel::{After, BadChoice, Choice, Members, NodeId, Setting};
 
-use super::{Epoch, Nodes, Placement, Places, VIEW_COORDINATOR, View, cases::Cases};
+use super::{
+    Epoch, Nodes, Placement, Places, VIEW_COORDINATOR, View,
+    cases::{Cases, Silence},
+};
 
 /// A cluster's size, placement, timing and rules. Times are in ticks of one millisecond.
 #[derive(Clone, Debug)]
@@ -13,11 +16,13 @@ pub struct Config {
     pub spare: u8,
     /// How many nodes store each key (Dynamo's N).
     pub replicas: u32,
+    /// Whether substitutes stand in for silent owners (Dynamo §4.6).
+    pub sloppy: bool,
     /// Computes the owners of each key.
     pub places: Places,
     /// How long a client waits for answers before it asks again.
     pub retry: After,
-    /// How long the coordinator waits before it announces a view again.
+    /// How long the coordinator waits before it announces a view again, and a substitute before it offers its hints.
     pub resend: After,
     /// The cases that a learner or a variant has decided.
     pub cases: Cases,
@@ -53,7 +58,7 @@ pub struct Bugs {
 }
 
 /// The settings that people can change, besides the size.
-pub const SETTINGS: &[Setting] = &[PLACEMENT, VIRTUAL_NODES, REPLICAS, SPARE];
+pub const SETTINGS: &[Setting] = &[PLACEMENT, VIRTUAL_NODES, REPLICAS, SPARE, SLOPPY];
 /// An index into [`Placement::ALL`].
 const PLACEMENT: Setting = Setting { id: "placement", default: 0, min: 0, max: Placement::ALL.len() as u32 - 1 };
 /// The settings whose values have names. The placements are in the order of [`Placement::ALL`].
@@ -68,6 +73,7 @@ const PLACEMENTS: [&str; Placement::ALL.len()] = [
 const VIRTUAL_NODES: Setting = Setting { id: "virtual-nodes", default: 4, min: 1, max: 256 };
 const REPLICAS: Setting = Setting { id: "replicas", default: 3, min: 1, max: 3 };
 const SPARE: Setting = Setting { id: "spare", default: 1, min: 0, max: 7 };
+const SLOPPY: Setting = Setting { id: "sloppy", default: 0, min: 0, max: 1 };
 
 impl Config {
     /// The correct cluster for the chosen size and settings.
@@ -82,6 +88,7 @@ impl Config {
             members: Members { servers: choice.servers, clients: choice.clients },
             spare: u8::try_from(spare).expect("fewer than servers"),
             replicas,
+            sloppy: set(SLOPPY)? == 1,
             places: Places::new(placement, virtual_nodes, replicas, choice.servers),
             retry: 200..=400,
             resend: 150..=250,
@@ -98,6 +105,11 @@ impl Config {
     /// Whether a node that uses view `ours` serves a request from view `theirs`.
     pub fn serves(&self, theirs: Epoch, ours: Epoch) -> bool {
         theirs == ours || self.bugs.serves_stale
+    }
+
+    /// What a client does about silent owners when it reads, when it looks for the last version, and when it stores.
+    pub(super) fn silences(&self) -> [Silence; 3] {
+        self.cases.silent.map(|case| if self.sloppy { case.unwrap_or(Silence::Substitute) } else { Silence::Wait })
     }
 
     /// The view at the start.

@@ -6,7 +6,7 @@ use quorum_common::session::{Serial, is_zero};
 use quorum_kernel::NodeId;
 use serde::Serialize;
 
-use super::{Config, Nodes, Outcome, View};
+use super::{Config, Hint, Nodes, Outcome, View, if_used::IfUsed};
 
 /// The version of a value. The larger of two versions is the newer one. Versions are unique, because a client writes
 /// one value at a time and counts its boots on disk.
@@ -58,6 +58,9 @@ pub struct Disk {
     pub asked_by: Option<(NodeId, Serial)>,
     /// On the coordinator: each client's latest finished request for a change, and its answer.
     pub answered: BTreeMap<NodeId, (Serial, Outcome)>,
+    /// On a substitute: the values that it keeps for other nodes, by their keys.
+    #[serde(skip_serializing_if = "IfUsed::is_unused")]
+    pub hints: IfUsed<BTreeMap<Arc<str>, Hint>>,
 }
 
 /// A change to a node's disk.
@@ -77,6 +80,8 @@ pub enum Write {
     Settled { view: View },
     /// The coordinator answers a request that changes nothing.
     Answered { client: NodeId, serial: Serial, outcome: Outcome },
+    /// A substitute saves or deletes a hint.
+    Hint { key: Arc<str>, hint: Option<Hint> },
 }
 
 impl Disk {
@@ -106,7 +111,14 @@ impl Disk {
                 }
             }
             Write::Answered { client, serial, outcome } => drop(self.answered.insert(*client, (*serial, *outcome))),
+            Write::Hint { key, hint: Some(hint) } => drop(self.hints.0.insert(key.clone(), hint.clone())),
+            Write::Hint { key, hint: None } => drop(self.hints.0.remove(key)),
         }
+    }
+
+    /// A key's values on this disk: the node's own, and the one in a hint.
+    pub fn copies(&self, key: &str) -> impl Iterator<Item = &Item> {
+        self.items.get(key).into_iter().chain(self.hints.0.get(key).map(|hint| &hint.item))
     }
 
     /// The newest view that this server knows.

@@ -7,7 +7,7 @@ use quorum_common::session::Serial;
 use quorum_kernel::NodeId;
 
 use super::{
-    Call, Client, HashRing, KeyCopy, Message, Nodes, Note, Outcome, Phase, View, ViewCoordinator,
+    Client, HashRing, KeyCopy, Message, Nodes, Note, Outcome, View, ViewCoordinator,
     cases::{Cases, Owners},
     disk::Write,
 };
@@ -81,16 +81,6 @@ impl Handler<'_, '_, HashRing, Client> {
         self.fx.note(Note::Skips { servers: silent });
         self.state.view = View { members: view.members.minus(silent), dead: view.dead.or(silent), ..view };
         self.restart_round();
-    }
-
-    fn silent_owners(&self) -> Nodes {
-        let Some(Call { request, phase }) = &self.state.call else { return Nodes::NONE };
-        match (request.key(), phase) {
-            (Some(key), Phase::Querying { heard: answered, .. } | Phase::Storing { holding: answered, .. }) => {
-                self.state.view.owners(&self.config.places, key).minus(*answered)
-            }
-            _ => Nodes::NONE,
-        }
     }
 
     /// Gives every server that counts as dead another chance.

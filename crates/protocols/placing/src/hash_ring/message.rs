@@ -46,9 +46,29 @@ pub enum Message {
     /// A member sends the receiver the keys that the receiver takes over.
     #[look(SquareLines, Lead)]
     Copy { view: View, items: Vec<KeyCopy> } = 10,
+    /// A client asks a substitute to store a value in place of an owner. The answer is [`Message::Stored`].
+    #[look(SquareLines, Ask)]
+    StoreFor { view: View, serial: Serial, owner: NodeId, key: Arc<str>, item: Item } = 11,
+    /// A substitute offers an owner the value that it has kept for it.
+    #[look(SquareLines, Grant)]
+    Handoff { view: View, key: Arc<str>, item: Item } = 12,
+    /// An owner's answer to [`Message::Handoff`]: it has this version on disk, or a newer one.
+    #[look(SquareCheck, Grant)]
+    Taken { epoch: Epoch, key: Arc<str>, version: Version } = 13,
 }
 
-/// The timers of clients and the view coordinator.
+impl Message {
+    /// The single value that it carries, unless it's a [`Message::Copy`].
+    pub fn item(&self) -> Option<&Item> {
+        match self {
+            Self::Value { item, .. } => item.as_ref(),
+            Self::Store { item, .. } | Self::StoreFor { item, .. } | Self::Handoff { item, .. } => Some(item),
+            _ => None,
+        }
+    }
+}
+
+/// The timers of clients, substitutes and the view coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
 #[repr(isize)]
 pub enum Timer {
@@ -56,6 +76,8 @@ pub enum Timer {
     Retry = 0,
     /// The coordinator announces the view again to every node that hasn't said it's ready.
     Resend = 1,
+    /// A substitute offers its hints to their owners.
+    Handoff = 2,
 }
 
 /// What nodes report to observers. Notes don't affect the protocol.
@@ -94,6 +116,8 @@ pub enum Note {
     Begins { change: Change },
     /// The coordinator finishes a membership change, and keys change owners.
     Settles { view: View },
-    /// In a buggy variant, a client stops waiting for these owners, and asks the next ones.
+    /// In a buggy variant, a client stops waiting for these owners.
     Skips { servers: Nodes },
+    /// A client lets a substitute stand in for a silent owner.
+    Substitutes { substitute: NodeId, owner: NodeId },
 }

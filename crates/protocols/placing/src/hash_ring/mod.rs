@@ -10,14 +10,14 @@
 //!
 //! The algorithm is at the top of this folder. Start with `places.rs`, then read `client.rs`, `store.rs` and
 //! `view_coordinator.rs`. `spec/` has the properties, the buggy variants and the searches. `view/` has what the lab
-//! shows, the board of the game `invent-ring`, and the conditions that lessons can check. `drafts.rs` only serves buggy
-//! variants.
+//! shows, the board of the games `invent-ring` and `dynamo-ring`, and the conditions that lessons can check.
+//! `drafts.rs` only serves buggy variants.
 //!
 //! - `places.rs` and the crate `quorum-hashing` find a key's owners (Dynamo §4.2 and §4.3). A node owns the range
 //!   (from, to], where `from` is the previous node's point and `to` is its own. The setting `placement` chooses the ring,
 //!   `key mod n`, rendezvous hashing, jump hashing or Maglev.
-//! - `client.rs` reads and writes as in ABD, so each key is linearizable. Dynamo has sloppy quorums instead (§4.6), and
-//!   lets the application merge versions (§4.4).
+//! - `client.rs` reads and writes as in ABD, so each key is linearizable. With the setting `sloppy`, it has Dynamo's
+//!   sloppy quorums (`sloppy.rs`) and hinted handoff (`hints.rs`) instead (§4.6).
 //! - `membership.rs` has the views. A node also learns a newer view from a client's request.
 //! - `view_coordinator.rs` and `store.rs` change the members, with [`Message::Copy`] and [`Message::Ready`]. n1 is the
 //!   view coordinator.
@@ -48,14 +48,18 @@
 //! do have limits. Only one membership change can happen at a time, which the coordinator takes care of. And a key can
 //! only be served while a majority of its owners is up, so with three replicas, one of them can be down.
 //!
+//! Sloppy quorums serve a key while more owners are down, and aren't linearizable. Hints count as copies, and once the
+//! members have changed, only one copy is guaranteed.
+//!
 //! # Caveats
 //!
 //! - **A single node manages the views.** While it's down, keys are still served, but no change starts or ends. Dynamo
 //!   has no such node. There, an administrator tells any node about a change, and the change spreads by gossip
 //!   (§4.8.1), so nodes can disagree for a while about who owns what. To replicate the coordinator, you'd use Paxos or
 //!   Raft.
-//! - There's no failure detector, no hinted handoff (§4.6) and no anti-entropy with Merkle trees (§4.7). A replica that
-//!   missed a write gets it with the next read.
+//! - There's no anti-entropy with Merkle trees (§4.7). A replica that missed a write gets it with the next read.
+//! - A client only turns to substitutes when a round times out. Dynamo remembers which nodes are down (§4.8.3).
+//! - Of two writes that didn't see each other, one loses. Dynamo keeps both for the application to merge (§4.4).
 //! - A change can't finish while a node that takes over keys is down, and with `key mod n`, that's every node. With fewer
 //!   than three replicas, it also needs the nodes that give keys up. `force-leave` removes such a node anyway, and the
 //!   properties don't cover that: values that only it had are lost, and if it's alive, it still serves old clients.
@@ -75,11 +79,14 @@ mod config;
 mod disk;
 mod drafts;
 mod endurance;
+mod hints;
+mod if_used;
 mod membership;
 mod message;
 mod nodes;
 mod places;
 mod request;
+mod sloppy;
 mod spec;
 mod store;
 mod view;
@@ -93,6 +100,7 @@ use crate::Handler;
 pub use client::{Call, Client, Phase};
 pub use config::Config;
 pub use disk::{Disk, Item, KeyCopy, Version, Write};
+pub use hints::Hint;
 pub use membership::{Epoch, View};
 pub use message::{Message, Note, Timer};
 pub use nodes::Nodes;
@@ -151,6 +159,7 @@ impl Protocol for HashRing {
             Handler { config, id, state: &mut coordinator, fx }.boot();
             State::ViewCoordinator(coordinator)
         } else {
+            Handler { config, id, state: &mut (), fx }.boot();
             State::Store
         }
     }

@@ -210,6 +210,12 @@ impl Places {
         self.owners_of(members, hash(key))
     }
 
+    /// All members, in the order in which a key prefers them (Dynamo §4.3). The list begins with its owners.
+    pub fn preference_list(&self, members: Nodes, key: &str) -> Vec<NodeId> {
+        let placement = self.placement_on(members).owners.iter();
+        placement.flat_map(|it| it.owners(hash(key), members.len() as usize)).map(node).collect()
+    }
+
     fn owners_of(&self, members: Nodes, hash: u64) -> Vec<NodeId> {
         let (placed, count) = (self.placement_on(members), self.replicas as usize);
         let owners = match &placed.owners {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use quorum_common::session::Serial;
 use quorum_kernel::{Input, NodeId};
 
-use super::{HashRing, Item, KeyCopy, Message, Note, VIEW_COORDINATOR, View, disk::Write, places};
+use super::{HashRing, Item, KeyCopy, Message, Note, Timer, VIEW_COORDINATOR, View, disk::Write, places};
 use crate::Handler;
 
 impl Handler<'_, '_, HashRing, ()> {
@@ -14,6 +14,7 @@ impl Handler<'_, '_, HashRing, ()> {
     pub fn step(&mut self, input: Input<HashRing>) {
         match input {
             Input::Message { from, message } => self.message(from, message),
+            Input::Timer(Timer::Handoff) => self.hand_off(),
             Input::Timer(_) | Input::Request(_) => unreachable!("only for other nodes"),
             Input::Disconnected(_) => unreachable!("these channels are not FIFO"),
         }
@@ -26,6 +27,15 @@ impl Handler<'_, '_, HashRing, ()> {
             Message::Announce { view } => self.announce(view),
             Message::Pull { view } => self.pull(from, view),
             Message::Copy { view, items } => self.copy(from, view, items),
+            Message::StoreFor { view, serial, owner, key, item } => {
+                if self.serves(from, view, &key) {
+                    self.substitute(from, serial, owner, key, item);
+                }
+            }
+            Message::Handoff { view, key, item } => self.handoff(from, view, key, item),
+            Message::Taken { epoch, key, version } => self.confirmed(from, epoch, key, version),
+            // An owner has rejected a handoff. The next one uses this view.
+            Message::Stale { view } => drop(self.learn(view)),
             _ => unreachable!("only for other nodes"),
         }
     }
@@ -53,7 +63,7 @@ impl Handler<'_, '_, HashRing, ()> {
     fn query(&mut self, client: NodeId, view: View, serial: Serial, key: &str) {
         if self.serves(client, view, key) {
             self.fx.rule("serve");
-            let item = self.disk().items.get(key).cloned();
+            let item = self.disk().copies(key).max().cloned();
             self.fx.send(client, Message::Value { epoch: view.epoch, serial, item });
         }
     }
@@ -61,12 +71,26 @@ impl Handler<'_, '_, HashRing, ()> {
     fn store(&mut self, client: NodeId, view: View, serial: Serial, key: Arc<str>, item: Item) {
         if self.serves(client, view, &key) {
             self.fx.rule("serve");
-            // An older or repeated value isn't saved. It's still acknowledged, because the node has one that's at
-            // least as new.
-            if self.is_newer(&key, &item) {
-                self.fx.force(Write::Item { key, item });
-            }
+            self.keep(key, item);
             self.fx.send(client, Message::Stored { epoch: view.epoch, serial });
+        }
+    }
+
+    /// An owner treats a substitute's value like a client's (Dynamo §4.6).
+    fn handoff(&mut self, substitute: NodeId, view: View, key: Arc<str>, item: Item) {
+        if self.serves(substitute, view, &key) {
+            self.fx.rule("serve");
+            let version = item.version;
+            self.keep(key.clone(), item);
+            self.fx.send(substitute, Message::Taken { epoch: view.epoch, key, version });
+        }
+    }
+
+    /// An older or repeated value isn't saved. It can still be acknowledged, because the node has one that's at least
+    /// as new.
+    pub(super) fn keep(&mut self, key: Arc<str>, item: Item) {
+        if self.is_newer(&key, &item) {
+            self.fx.force(Write::Item { key, item });
         }
     }
 

@@ -31,7 +31,7 @@ impl Handler<'_, '_, HashRing, ViewCoordinator> {
             Input::Message { from, message: Message::Ready { epoch } } => self.ready(from, epoch),
             Input::Timer(Timer::Resend) if self.waits_for_timer() => self.switch_after_pause(),
             Input::Timer(Timer::Resend) => self.announce(),
-            Input::Message { .. } | Input::Timer(Timer::Retry) | Input::Request(_) => {
+            Input::Message { .. } | Input::Timer(Timer::Retry | Timer::Handoff) | Input::Request(_) => {
                 unreachable!("only for other nodes")
             }
             Input::Disconnected(_) => unreachable!("these channels are not FIFO"),

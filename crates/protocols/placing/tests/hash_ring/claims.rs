@@ -5,15 +5,11 @@ use quorum_hashing::Ring;
 use quorum_kernel::{LabProtocol, NodeId, Property, Spec};
 use quorum_placing::hash_ring::{HashRing, Message, Nodes, Placement, Places};
 
-use crate::hash_ring::harness::{Harness, ONE, Queries, new_cluster, nodes, six};
+use crate::hash_ring::harness::{Harness, ONE, Queries, assert_placed, letters, new_cluster, nodes, six, with_letters};
 
 /// The cluster's key placement.
 fn places(cluster: &Harness) -> &Places {
     &cluster.world().config().places
-}
-
-fn letters() -> impl Iterator<Item = String> {
-    ('a'..='z').map(String::from)
 }
 
 // Karger et al.: consistent hashing.
@@ -61,34 +57,23 @@ fn a_write_can_be_read_with_any_one_node_down() {
 /// §4.9: when a node joins, the old owners transfer the keys in its ranges and drop the keys they no longer own.
 #[test]
 fn a_joining_node_receives_its_ranges() {
-    let mut cluster = six();
-    for key in letters() {
-        cluster.run(&format!("invoke c1 put {key} {key}1\nsettle"));
-    }
-    cluster.run("invoke c2 join n6\nsettle");
-    let after = nodes(2..=6);
-    for key in letters() {
-        let owners: Nodes = places(&cluster).owners(after, &key).into_iter().collect();
-        let holders = nodes(cluster.holders(&key));
-        // Each write went to three replicas and waited for two. By now, all three have it.
-        assert_eq!(holders, owners, "{key}");
-    }
-    assert_eq!(cluster.violated, None);
+    assert_placed(&with_letters(six()).after("invoke c2 join n6; settle"), nodes(2..=6));
 }
 
 /// §4.9: the reverse happens when a node leaves.
 #[test]
 fn a_leaving_node_hands_over_all_its_keys() {
-    let mut cluster = six();
-    for key in letters() {
-        cluster.run(&format!("invoke c1 put {key} {key}1\nsettle"));
-    }
-    cluster.run("invoke c2 leave n2\nsettle");
-    for key in letters() {
-        let owners: Nodes = places(&cluster).owners(nodes(3..=5), &key).into_iter().collect();
-        assert_eq!(nodes(cluster.holders(&key)), owners, "{key}");
-    }
-    assert!(cluster.disk(2).items.is_empty() && cluster.violated.is_none());
+    assert_placed(&with_letters(six()).after("invoke c2 leave n2; settle"), nodes(3..=5));
+}
+
+/// §4.6: with two owners down, a substitute takes the write. The next quorum misses it, but doesn't reuse its version.
+#[test]
+fn a_sloppy_quorum_can_miss_a_write() {
+    let mut cluster = Harness::with("5 clients=2 virtual-nodes=256 spare=0 sloppy=1");
+    cluster.run("crash n3; crash n4; invoke c1 put food a; settle; fire c1 retry; settle; restart n3; restart n4");
+    cluster.run("crash n2; invoke c2 get food; settle; invoke c1 put food b; settle; fire n5 handoff; settle");
+    assert_eq!(cluster.replies, ["done", "nothing", "done"]);
+    assert_eq!((cluster.value(4, "food"), cluster.disk(4).items["food"].version.number), (Some("b".into()), 2));
 }
 
 // ABD.

@@ -26,6 +26,7 @@ impl Format for HashRingFormat {
             Write::Begun { view, client, serial } => format!("begun {view}, for {client} {serial}"),
             Write::Settled { view } => format!("settled {view}"),
             Write::Answered { client, serial, outcome } => format!("answered {client} {serial}: {outcome}"),
+            Write::Hint { key, hint } => format!("hint for {key}: {hint:?}"),
         }
     }
 
@@ -45,6 +46,7 @@ impl Format for HashRingFormat {
             Note::Begins { change } => format!("{node} begins to {change}"),
             Note::Settles { view } => format!("{node} settles {view}"),
             Note::Skips { servers } => format!("{node} skips {servers}"),
+            Note::Substitutes { substitute, owner } => format!("{node} asks {substitute} in place of {owner}"),
         }
     }
 
@@ -80,6 +82,26 @@ pub fn six() -> Harness {
 
 pub fn nodes(numbers: impl IntoIterator<Item = u8>) -> Nodes {
     numbers.into_iter().map(NodeId::server).collect()
+}
+
+/// The keys from `a` to `z`.
+pub fn letters() -> impl Iterator<Item = String> {
+    ('a'..='z').map(String::from)
+}
+
+/// The cluster after c1 has set each letter, such as `a` to `a1`.
+pub fn with_letters(cluster: Harness) -> Harness {
+    letters().fold(cluster, |cluster, key| cluster.after(&format!("invoke c1 put {key} {key}1; settle")))
+}
+
+/// Asserts that each letter is on exactly its owners among these members, and that no property was violated.
+#[track_caller]
+pub fn assert_placed(cluster: &Harness, members: Nodes) {
+    let places = &cluster.world().config().places;
+    for key in letters() {
+        assert_eq!(nodes(cluster.holders(&key)), Nodes::from_iter(places.owners(members, &key)), "{key}, {places:?}");
+    }
+    assert_eq!(cluster.violated, None);
 }
 
 /// Looks up the cluster's state for assertions.

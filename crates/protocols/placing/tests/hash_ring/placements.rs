@@ -4,18 +4,12 @@ use quorum_kernel::{LabProtocol, Text, Verdict};
 use quorum_placing::hash_ring::HashRing;
 use quorum_testing::search::property;
 
-use crate::hash_ring::harness::{Harness, Queries, new_cluster, nodes};
-
-const KEYS: core::ops::RangeInclusive<char> = 'a'..='z';
+use crate::hash_ring::harness::{Harness, assert_placed, letters, new_cluster, nodes, with_letters};
 
 /// Writes all keys to four members with one replica, and then adds a fifth member.
 fn after_join(placement: u32) -> Harness {
-    let mut cluster = new_cluster(6, None, &[("placement", placement), ("replicas", 1), ("virtual-nodes", 64)]);
-    for key in KEYS {
-        cluster.run(&format!("invoke c1 put {key} {key}1\nsettle"));
-    }
-    cluster.run("invoke c2 join n6\nsettle");
-    cluster
+    let cluster = new_cluster(6, None, &[("placement", placement), ("replicas", 1), ("virtual-nodes", 64)]);
+    with_letters(cluster).after("invoke c2 join n6\nsettle")
 }
 
 /// The number of copies that the latest change made according to the chart, and the number that theory predicts.
@@ -29,23 +23,10 @@ fn moved(cluster: &Harness) -> (u64, u64) {
 fn each_key_is_stored_only_on_its_owner() {
     for placement in 0..=4 {
         let mut cluster = after_join(placement);
-        let owners = |cluster: &Harness, members, key: char| {
-            nodes(cluster.world().config().places.owners(members, &key.to_string()).iter().map(|node| node.number()))
-        };
-        for key in KEYS {
-            assert_eq!(
-                nodes(cluster.holders(&key.to_string())),
-                owners(&cluster, nodes(2..=6), key),
-                "{key}, {placement}"
-            );
-        }
+        assert_placed(&cluster, nodes(2..=6));
         cluster.run("invoke c2 leave n3\nsettle");
-        for key in KEYS {
-            assert_eq!(
-                nodes(cluster.holders(&key.to_string())),
-                owners(&cluster, nodes([2, 4, 5, 6]), key),
-                "{key}, {placement}"
-            );
+        assert_placed(&cluster, nodes([2, 4, 5, 6]));
+        for key in letters() {
             cluster.run(&format!("invoke c1 get {key}\nsettle"));
             assert_eq!(cluster.replies.last(), Some(&format!("{key}1")));
         }
@@ -58,8 +39,8 @@ fn a_key_is_copied_exactly_if_its_owner_changes() {
     for placement in 0..=4 {
         let cluster = after_join(placement);
         let places = &cluster.world().config().places;
-        let changed = KEYS.filter(|key| {
-            let owner = |members| places.owners(members, &key.to_string());
+        let changed = letters().filter(|key| {
+            let owner = |members| places.owners(members, key);
             owner(nodes(2..=5)) != owner(nodes(2..=6))
         });
         let changed = changed.count();

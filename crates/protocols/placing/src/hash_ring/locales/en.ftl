@@ -15,12 +15,15 @@ hash-ring-mutant-pushes-views = the coordinator sends new views to the clients, 
 hash-ring-mutant-keeps-old-keys = a node keeps the keys that it has handed over, and still serves them to clients with an old view
 hash-ring-mutant-checks-owner = a node only checks that it owns the key, so during a handover it accepts a write that the new owner never gets
 hash-ring-mutant-skips-silent = each client skips servers that don’t answer, as in a ring of caches, so a server that returns serves old values
+hash-ring-mutant-counts-silent = with sloppy quorums, a client counts a silent owner as an answer, so a write has too few copies
+hash-ring-mutant-drops-hint = a substitute deletes a hint as soon as it has sent it, although it may never arrive
 hash-ring-limit-disk = A node with a new disk counts toward majorities, although it has lost its keys.
 hash-ring-limit-majority = A key with fewer than three replicas needs all of its replicas. A membership change also has to wait for n1, and for the nodes that take over keys.
 hash-ring-setting-placement = Hashing scheme
 hash-ring-setting-virtual-nodes = Virtual nodes per server
 hash-ring-setting-replicas = Replicas per key
 hash-ring-setting-spare = Spare servers (not members at the start)
+hash-ring-setting-sloppy = Sloppy quorums with hinted handoff
 
 # Things to try.
 hash-ring-try-1 = Tell c1 to store a few keys, for example with “put x 1”, and then to send “join n6”. The “Moved keys” tab shows how many copies had to be made. Does the “key mod n” hashing scheme need more copies?
@@ -117,6 +120,9 @@ hash-ring-look-announce = Announce
 hash-ring-look-ready = Ready
 hash-ring-look-pull = Pull
 hash-ring-look-copy = Copy
+hash-ring-look-store-for = StoreFor
+hash-ring-look-handoff = Handoff
+hash-ring-look-taken = Taken
 
 # Notes.
 hash-ring-note-began = { $node } starts “{ $request }”
@@ -148,6 +154,7 @@ hash-ring-note-settles = The new list of servers is on its way: { $members }
 hash-ring-note-told-handover = { $node } hears that a handover has begun
 hash-ring-note-told-members = { $node } hears that the members are now { $members }
 hash-ring-note-skips = { $node } gets no answer from { $servers }, and moves on along the ring
+hash-ring-note-substitutes = { $node } gets no answer from { $owner }, and asks { $substitute } in its place
 hash-ring-era-begins = { $change }
 hash-ring-era-settles = view { $epoch }
 
@@ -211,7 +218,7 @@ hash-ring-rules-state = A view is a numbered list of the members. During a chang
 hash-ring-rule-client = Client.
 hash-ring-rule-client-about = Work on one request at a time, and resend its messages until they’re answered.
 hash-ring-rule-query = Ask the owners.
-hash-ring-rule-query-about = Hash the key to find its owners. On a ring, each node has its own points, and the owners are the next distinct nodes clockwise from the key. Query the owners, wait for a majority, and use the newest value.
+hash-ring-rule-query-about = Hash the key to find its owners. On a ring, each node has its own points, and the owners are the next distinct nodes clockwise from the key. Query the owners, wait for a majority, and use the newest value. With sloppy quorums, the next nodes stand in for silent owners.
 hash-ring-rule-store = Store.
 hash-ring-rule-store-about = To write, send the owners the new value with a higher version. After a read, write the value back if too few owners have it. During a change, you need a majority of the old owners and a majority of the new ones.
 hash-ring-rule-serve = Serve.
@@ -227,7 +234,7 @@ hash-ring-rule-announce-about = Resend the current view to each node until that 
 hash-ring-rule-adopt = Adopt.
 hash-ring-rule-adopt-about = Save a newer view as soon as you see it, and delete the keys that you no longer own in that view.
 hash-ring-rule-hand-over = Hand over.
-hash-ring-rule-hand-over-about = Send each new owner all the keys that it takes over from you.
+hash-ring-rule-hand-over-about = Send each new owner all the keys that it takes over from you. Offer each hint to its owner until the owner confirms it.
 hash-ring-rule-take-over = Take over.
 hash-ring-rule-take-over-about = Save the copies that are newer than your own, and ask for any that haven’t arrived. Once a majority of each key’s old owners have sent their copies, report that you’re ready.
 hash-ring-rule-settle = Settle.
@@ -256,6 +263,9 @@ hash-ring-letter-announce = { $handover ->
 }
 hash-ring-letter-ready = I’m ready
 hash-ring-letter-pull = Send me my keys
+hash-ring-letter-store-for = Keep { $label } for { $owner }
+hash-ring-letter-handoff = I kept { $label } for you
+hash-ring-letter-taken = I have it now
 hash-ring-letter-copy = { $items ->
     [0] No keys for you
     [1] Here’s { $key } = { $label }
@@ -318,6 +328,7 @@ hash-ring-board-role-new-owner = new owner
 hash-ring-board-role-spare = spare
 hash-ring-board-status = view { $epoch }: { $doing }
 hash-ring-board-status-idle = uses view { $epoch }
+hash-ring-board-is-online = is online
 hash-ring-board-is-offline = is offline
 hash-ring-board-is-saving = saves { $value }
 hash-ring-board-is-reading = asks
@@ -329,3 +340,18 @@ hash-ring-board-sees = sees { $value }
 hash-ring-board-sees-nothing = finds nothing
 hash-ring-board-alarm-missing = It’s gone!
 hash-ring-board-alarm-old = Out of date!
+hash-ring-board-alarm-lost = The { $value } is lost!
+hash-ring-board-alarm-offline = The { $key } is offline!
+hash-ring-board-hand-off = Hand off
+hash-ring-board-taken = I have v{ $number }
+hash-ring-board-substitutes = { $substitute }, stand in for { $owner }!
+hash-ring-board-holds-for = I’m keeping { $value } for { $owners }.
+hash-ring-board-deletes-hint = I delete my hint.
+hash-ring-board-place = #{ $number }
+hash-ring-board-role-substitute = substitute
+hash-ring-board-hint = hint
+hash-ring-board-for = v{ $number } for { $owners }
+hash-ring-board-cost = saved: { $rounds } round trips, { $writes } { $writes ->
+    [one] disk
+   *[other] disks
+}

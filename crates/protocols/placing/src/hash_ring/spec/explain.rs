@@ -31,14 +31,18 @@ pub fn calls(world: &World<HashRing>) -> impl Iterator<Item = &Call> {
 
 /// The nodes that store this version of a key, or a newer one. Those that were forced to leave don't count.
 pub fn holders(world: &World<HashRing>, key: &str, version: Version) -> Nodes {
-    let holds = |disk: &Disk| disk.items.get(key).is_some_and(|item| item.version >= version);
+    let holds = |disk: &Disk| disk.copies(key).any(|item| item.version >= version);
     let holders: Nodes = stores(world).filter(|(_, disk)| holds(disk)).map(|(node, _)| node).collect();
     holders.minus(newest(world).dead)
 }
 
 /// How many different nodes have to store each acknowledged value.
 fn holders_needed(world: &World<HashRing>) -> usize {
-    let View { members, dead, .. } = newest(world);
+    let View { epoch, members, dead, .. } = newest(world);
+    if world.config().sloppy && epoch > 1 {
+        // A handover can miss a value that only a minority of the owners has, and leave nothing but its hint.
+        return 1;
+    }
     // Until a dead member's keys are copied, each of them can be one copy short.
     let missing = members.and(dead).len() as usize;
     majority(world.config().replicas.min(members.len()) as usize).saturating_sub(missing).max(1)

@@ -22,7 +22,11 @@ impl Spec for HashRing {
 }
 
 static PROPERTIES: &[Property<HashRing>] = &[
-    always("linearizable", fold_linearizable, explain::linearizable),
+    Property {
+        // Two sloppy quorums don't have to share a node.
+        fault_model: |config| (!config.sloppy).then_some(FaultModel::ALL_BUT_WIPE),
+        ..always("linearizable", fold_linearizable, explain::linearizable)
+    },
     property(
         Mode::Always,
         "acknowledged-kept",

@@ -3,7 +3,10 @@
 use quorum_kernel::Mutant;
 
 use super::searches::{self, JOIN};
-use crate::hash_ring::{Config, cases::Owners};
+use crate::hash_ring::{
+    Config,
+    cases::{Owners, Silence},
+};
 
 /// The buggy variants, each with the property that it breaks, and the search that shows it.
 pub const MUTANTS: &[Mutant<Config>] = &[
@@ -38,4 +41,12 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         (config.bugs.serves_stale, config.bugs.checks_owner) = (true, true);
     }),
     Mutant::new("skips-silent", "linearizable", searches::SLOW_OWNER, |config| config.bugs.skips_silent = true),
+    Mutant::new("counts-silent", "acknowledged-kept", searches::SILENT_OWNER, |config| {
+        config.sloppy = true;
+        config.cases.silent = [Some(Silence::Skip); 3];
+    }),
+    Mutant::new("drops-hint", "acknowledged-kept", searches::SILENT_OWNER, |config| {
+        config.sloppy = true;
+        config.cases.deletes = [Some(true), None, None, None];
+    }),
 ];

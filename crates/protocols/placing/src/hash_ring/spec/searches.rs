@@ -51,3 +51,11 @@ pub(super) const SLOW_COPY: SearchPlan = SearchPlan { budget: Budget::NONE.with(
 
 /// A write overtakes the copy of an older value.
 pub const TWO_WRITES: SearchPlan = SearchPlan { requests: &["c1 put a 1", "c2 join n3", "c1 put a 2"], ..JOIN };
+
+/// `a` belongs to n3, and n2 can stand in for it.
+pub(super) const SILENT_OWNER: SearchPlan = SearchPlan {
+    options: &[("replicas", 1), ("virtual-nodes", 1), ("spare", 0), ("sloppy", 1)],
+    requests: &["c1 put a 1"],
+    budget: Budget::NONE.with(Fault::Fire, 2),
+    ..JOIN
+};

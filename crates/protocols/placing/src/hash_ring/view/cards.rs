@@ -35,15 +35,12 @@ pub fn message(message: &Message) -> Vec<Field> {
     let mut fields = inspect::fields(message);
     match message {
         Message::Announce { view } | Message::Stale { view } => fields.push(handover(*view)),
-        Message::Value { item: Some(item), .. } | Message::Store { item, .. } => {
-            fields.push(Field::one("label", label(item)));
-        }
         Message::Copy { items, .. } => {
             if let [(key, item)] = items.as_slice() {
                 fields.extend([Field::one("key", key), Field::one("label", label(item))]);
             }
         }
-        _ => {}
+        _ => fields.extend(message.item().map(|item| Field::one("label", label(item)))),
     }
     fields
 }

@@ -8,7 +8,8 @@ use quorum_kernel::{
     text,
 };
 
-use crate::hash_ring::{Config, HashRing, Nodes, VIEW_COORDINATOR, spec::explain};
+use super::sample::members_by_view;
+use crate::hash_ring::{Config, HashRing, Nodes, spec::explain};
 
 /// How many copies of keys each member should store if they're spread evenly, rounded.
 pub fn fair_share(keys: usize, replicas: u32, members: u32) -> u64 {
@@ -35,15 +36,8 @@ pub fn load(world: &World<HashRing>) -> Chart {
 /// How many copies of the current keys each change so far required, compared with what consistent hashing expects: the
 /// share of the node that joined or left.
 pub fn moved(world: &World<HashRing>) -> Chart {
-    let config = world.config();
-    let coordinator = world.node(VIEW_COORDINATOR).disk;
-    let keys = explain::keys(world);
-    let mut before = config.first_view().members;
-    let bars = coordinator.settled.iter().map(|after| {
-        let bar = change(config, &keys, before, *after);
-        before = *after;
-        bar
-    });
+    let (keys, views) = (explain::keys(world), members_by_view(world));
+    let bars = views.windows(2).map(|pair| change(world.config(), &keys, pair[0], pair[1]));
     Chart { unit: text!("hash-ring-unit-copies"), bars: bars.collect() }
 }
 

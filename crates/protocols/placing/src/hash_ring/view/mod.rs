@@ -3,6 +3,7 @@
 mod cards;
 mod charts;
 mod compared;
+mod dynamo;
 mod lanes;
 mod play;
 pub mod predicate;
@@ -38,6 +39,7 @@ impl LabProtocol for HashRing {
     const CASES: &'static [quorum_kernel::CaseTable] = super::cases::TABLES;
     const NAMED: &'static [(&'static str, &'static [&'static str])] = config::NAMED;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
+    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("sloppy", 1)]];
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
@@ -74,14 +76,14 @@ impl Inspect for HashRing {
     const RULES: &'static [Rule] = &[
         Rule::new("client", &[]),
         Rule::new("query", &["same-node", "same-point", "spaces-evenly", "skips-silent"]),
-        Rule::new("store", &["writes-to-old", "copies-again"]),
+        Rule::new("store", &["writes-to-old", "copies-again", "counts-silent"]),
         Rule::new("serve", &[]),
         Rule::new("reject", &["serves-stale", "pushes-views", "keeps-old-keys", "checks-owner"]),
         Rule::new("catch-up", &[]),
         Rule::new("change", &["switches-at-once"]),
         Rule::new("announce", &[]),
         Rule::new("adopt", &[]),
-        Rule::new("hand-over", &["drops-boundary"]),
+        Rule::new("hand-over", &["drops-boundary", "drops-hint"]),
         Rule::new("take-over", &["copy-overwrites"]),
         Rule::new("settle", &["switches-early", "switches-after-pause"]),
     ];
@@ -175,6 +177,7 @@ impl Inspect for HashRing {
             Note::Begins { change: Change::ForceLeave(server) } => text!("hash-ring-note-forced-out", server),
             Note::Settles { view } => text!("hash-ring-note-settles", members = explain::list(view.members)),
             Note::Skips { servers } => text!("hash-ring-note-skips", servers = explain::list(*servers)),
+            Note::Substitutes { substitute, owner } => text!("hash-ring-note-substitutes", substitute, owner),
         }
     }
 

@@ -9,13 +9,15 @@ use quorum_kernel::{Kinds, NodeId, Protocol, Text, TraceEvent, World, text};
 
 use super::{sample, table};
 use crate::hash_ring::{
-    Call, Change, HashRing, Item, KeyCopy, Message, Nodes, Note, Phase, Request, State, Timer, VIEW_COORDINATOR, View,
-    spec::explain,
+    Call, Change, HashRing, Hint, Item, KeyCopy, Message, Nodes, Note, Phase, Request, State, Timer, VIEW_COORDINATOR,
+    View, Write, spec::explain,
 };
 
 impl Playable for HashRing {
-    const LETTERS: &'static [&'static str] =
-        &["ask", "answer", "save", "saved", "news", "request", "reply", "handover", "switch", "ready", "pull", "copy"];
+    const LETTERS: &'static [&'static str] = &[
+        "ask", "answer", "save", "saved", "news", "request", "reply", "handover", "switch", "ready", "pull", "copy",
+        "hint", "handoff", "taken",
+    ];
     const OWN_VALUES: &'static [&'static str] = &["done", "nothing", "settled"];
     const IGNORES_WAITING_LETTERS: bool = true;
 
@@ -33,6 +35,9 @@ impl Playable for HashRing {
             Message::Ready { .. } => "ready",
             Message::Pull { .. } => "pull",
             Message::Copy { .. } => "copy",
+            Message::StoreFor { .. } => "hint",
+            Message::Handoff { .. } => "handoff",
+            Message::Taken { .. } => "taken",
         }
     }
 
@@ -62,7 +67,7 @@ impl Playable for HashRing {
     }
 
     fn timeout(_: &World<Self>, node: NodeId) -> &'static [Timer] {
-        if node.is_client() { &[Timer::Retry] } else { &[Timer::Resend] }
+        if node.is_client() { &[Timer::Retry] } else { &[Timer::Resend, Timer::Handoff] }
     }
 
     fn is_impatient(world: &World<Self>, node: NodeId) -> bool {
@@ -70,7 +75,11 @@ impl Playable for HashRing {
     }
 
     fn timeout_words(_: &World<Self>, node: NodeId) -> Text {
-        if node.is_client() { text!("hash-ring-board-try-again") } else { text!("hash-ring-board-time-out") }
+        match node {
+            VIEW_COORDINATOR => text!("hash-ring-board-time-out"),
+            _ if node.is_client() => text!("hash-ring-board-try-again"),
+            _ => text!("hash-ring-board-hand-off"),
+        }
     }
 
     fn request_words(request: &Request, _: Option<NodeId>) -> Text {
@@ -88,8 +97,13 @@ impl Playable for HashRing {
             Message::Query { view, key, .. } => (text!("hash-ring-board-ask", key), Some(view.epoch)),
             Message::Value { epoch, item: Some(item), .. } => (about("hash-ring-board-answer", item), Some(*epoch)),
             Message::Value { epoch, item: None, .. } => (text!("hash-ring-board-nothing"), Some(*epoch)),
-            Message::Store { view, item, .. } => (about("hash-ring-board-store", item), Some(view.epoch)),
+            Message::Store { view, item, .. }
+            | Message::StoreFor { view, item, .. }
+            | Message::Handoff { view, item, .. } => (about("hash-ring-board-store", item), Some(view.epoch)),
             Message::Stored { epoch, .. } => (text!("hash-ring-board-stored"), Some(*epoch)),
+            Message::Taken { epoch, version, .. } => {
+                (text!("hash-ring-board-taken", number = version.number), Some(*epoch))
+            }
             Message::Stale { view } if from != VIEW_COORDINATOR => (text!("hash-ring-board-stale"), Some(view.epoch)),
             Message::Stale { view } | Message::Announce { view } => (announcement(*view), Some(view.epoch)),
             Message::Change { change, .. } => (Self::request_words(&Request::Change(*change), None), None),
@@ -102,9 +116,8 @@ impl Playable for HashRing {
             },
         };
         let things = match message {
-            Message::Value { item: Some(item), .. } | Message::Store { item, .. } => vec![item.value.to_string()],
             Message::Copy { items, .. } => items.iter().map(|(_, item)| item.value.to_string()).collect(),
-            _ => Vec::new(),
+            _ => Vec::from_iter(message.item().map(|item| item.value.to_string())),
         };
         let formal = text!("picture-value", value = <Self as Protocol>::KINDS[message.kind()]);
         Wording { words, formal, era: epoch, things }
@@ -120,6 +133,17 @@ impl Playable for HashRing {
                 take_over(event, *to, *view, items)
             }
             TraceEvent::Delivered { to, message: Message::Value { .. }, .. } => half_a_quorum(event.after, *to),
+            TraceEvent::Delivered { to, message: Message::Taken { key, version, .. }, .. } => {
+                let hint = event.after.node(*to).disk.hints.0.get(key).filter(|hint| hint.item.version > *version)?;
+                Some(Remark::refuses(*to, "hint", about("hash-ring-board-keeps", &hint.item)))
+            }
+            TraceEvent::Wrote { node, write: Write::Hint { hint, .. }, .. } => Some(match hint {
+                Some(Hint { item, owners, .. }) => {
+                    let words = text!("hash-ring-board-holds-for", value = item.value, owners = explain::list(*owners));
+                    Remark::says(*node, "hint", words)
+                }
+                None => Remark::says(*node, "hint", text!("hash-ring-board-deletes-hint")),
+            }),
             TraceEvent::Sent { from, message, .. } => answer(event, *from, message),
             TraceEvent::Noted { node, note } => comment(event, *node, note),
             _ => None,
@@ -147,12 +171,13 @@ fn answer(Event { before, after, .. }: &Event<'_, HashRing>, node: NodeId, messa
         Message::Value { item: Some(item), .. } if after.node(node).disk == before.node(node).disk => {
             Remark::says(node, rule, about("hash-ring-board-has", item))
         }
-        Message::Stored { .. } => {
+        Message::Stored { .. } | Message::Taken { .. } => {
             let held = &before.node(node).disk.items;
             let (_, item) = after.node(node).disk.items.iter().find(|(key, item)| held.get(*key) != Some(item))?;
             let is_changing = explain::newest(after).is_changing();
             Remark::says(node, if is_changing { "both" } else { rule }, about("hash-ring-board-stores", item))
         }
+        Message::Handoff { item, .. } => Remark::says(node, "hint", about("hash-ring-board-sends-copy", item)),
         Message::Copy { items, .. } => {
             Remark::says(node, "handover", about("hash-ring-board-sends-copy", &items.first()?.1))
         }
@@ -203,7 +228,11 @@ fn comment(Event { before, after, .. }: &Event<'_, HashRing>, node: NodeId, note
             Remark::refuses(node, "views", text!("hash-ring-board-rejects", epoch, own))
         }
         Note::Skips { servers } => {
-            Remark::says(node, "replicas", text!("hash-ring-board-skips", servers = explain::list(*servers)))
+            let rule = if config.sloppy { "silent" } else { "replicas" };
+            Remark::says(node, rule, text!("hash-ring-board-skips", servers = explain::list(*servers)))
+        }
+        Note::Substitutes { substitute, owner } => {
+            Remark::says(node, "silent", text!("hash-ring-board-substitutes", substitute, owner))
         }
         _ => return None,
     })

@@ -26,6 +26,10 @@ pub enum Predicate {
     },
     /// A storage node has a key on disk.
     Holds { node: NodeId, key: Arc<str>, value: Option<Arc<str>> },
+    /// A substitute keeps a value for another node.
+    HasHint { node: NodeId },
+    /// No storage node has this value of a key on disk, not even in a hint.
+    Erased { key: Arc<str>, value: Arc<str> },
     /// A node that takes over keys has heard from at least this many members.
     Heard {
         node: NodeId,
@@ -84,6 +88,10 @@ impl ProtocolCondition<HashRing> for Predicate {
             Predicate::Holds { node, key, value } => {
                 let item = store(world, *node).and_then(|disk| disk.items.get(key));
                 item.is_some_and(|item| fits(value, item.value.clone()))
+            }
+            Predicate::HasHint { node } => store(world, *node).is_some_and(|disk| !disk.hints.0.is_empty()),
+            Predicate::Erased { key, value } => {
+                explain::stores(world).all(|(_, disk)| disk.copies(key).all(|item| item.value != *value))
             }
             Predicate::Heard { node, at_least } => {
                 store(world, *node).is_some_and(|disk| disk.heard.len() >= *at_least)
@@ -148,6 +156,8 @@ impl ProtocolCondition<HashRing> for Predicate {
             }
             Predicate::Told { client, answer } => exact.is(format_args!("{client}'s last answer"), answer),
             Predicate::Heard { .. }
+            | Predicate::HasHint { .. }
+            | Predicate::Erased { .. }
             | Predicate::Owns { .. }
             | Predicate::SampleKeys { .. }
             | Predicate::Waiting { .. } => implied,

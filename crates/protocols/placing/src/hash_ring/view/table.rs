@@ -6,7 +6,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
-use super::sample;
+use super::{dynamo, sample};
 use crate::hash_ring::{
     Call, Change, HashRing, Item, Message, Nodes, Note, Phase, Reply, Request, State, VIEW_COORDINATOR, Version, Write,
     spec::explain,
@@ -33,14 +33,24 @@ pub fn draw(world: &World<HashRing>, past: &[TraceEvent<HashRing>]) -> Table {
         Ending::Misled(Some(_)) => Some(text!("hash-ring-board-alarm-old")),
         Ending::Saved(_) | Ending::Read(_) => None,
     });
+    let lost = endings.values().find_map(|ending| match ending {
+        Ending::Saved(item) if world.config().sloppy && is_lost(world, item) => {
+            Some(text!("hash-ring-board-alarm-lost", value = item.value))
+        }
+        _ => None,
+    });
     let members = world.members();
-    Table {
+    let mut table = Table {
         people: members.client_ids().map(|client| person(world, past, client, endings.get(&client))).collect(),
         rows: keys.iter().map(|key| Row { title: Token::of(key), number: None, verdict: None }).collect(),
         columns: members.server_ids().map(|node| column(world, past, node, &keys)).collect(),
         ring,
-        alarm,
+        alarm: lost.or(alarm),
+    };
+    if world.config().sloppy {
+        dynamo::extend(&mut table, world, past, &keys);
     }
+    table
 }
 
 /// The keys that clients have read or written, in the order of their first use.
@@ -94,7 +104,9 @@ fn cell(world: &World<HashRing>, past: &[TraceEvent<HashRing>], node: NodeId, ke
     });
     let is_tied = |own: &Item| {
         let mut all = past.iter().filter_map(|event| match event {
-            TraceEvent::Sent { message: Message::Store { item, .. }, .. } => Some(item.version),
+            TraceEvent::Sent { message: Message::Store { key: other, item, .. }, .. } if **other == *key => {
+                Some(item.version)
+            }
             _ => None,
         });
         all.any(|other| other.number == own.version.number && other != own.version)
@@ -132,6 +144,8 @@ fn endings(past: &[TraceEvent<HashRing>]) -> BTreeMap<NodeId, Ending> {
     let mut saved: BTreeMap<&str, Item> = BTreeMap::new();
     // Each person's latest request, and the value that was saved when it began.
     let mut begun: BTreeMap<NodeId, (&Request, Option<Item>)> = BTreeMap::new();
+    // The values that a later write has replaced, although its version is lower.
+    let mut replaced = Vec::new();
     let mut finished = None;
     for event in past {
         match event {
@@ -151,10 +165,11 @@ fn endings(past: &[TraceEvent<HashRing>]) -> BTreeMap<NodeId, Ending> {
                         if latest == due.as_ref() || latest.is_none_or(|latest| latest.version < item.version) {
                             saved.insert(key, item.clone());
                         }
+                        replaced.extend(due.filter(|due| due.version > item.version));
                         endings.insert(*client, Ending::Saved(item));
                     }
                     (Some((_, due)), Reply::Value(value)) => {
-                        endings.insert(*client, judge(value.as_ref().and_then(item), due.as_ref()));
+                        endings.insert(*client, judge(value.as_ref().and_then(item), due.as_ref(), &replaced));
                     }
                     _ => {}
                 }
@@ -166,9 +181,9 @@ fn endings(past: &[TraceEvent<HashRing>]) -> BTreeMap<NodeId, Ending> {
 }
 
 /// In a buggy variant, two values can get the same version, so the versions alone don't tell whether a read is right.
-fn judge(found: Option<Item>, due: Option<&Item>) -> Ending {
-    let is_right =
-        due.is_none_or(|due| found.as_ref().is_some_and(|found| found == due || found.version > due.version));
+fn judge(found: Option<Item>, due: Option<&Item>, replaced: &[Item]) -> Ending {
+    let is_newer = |found: &Item, due: &Item| found.version > due.version && !replaced.contains(found);
+    let is_right = due.is_none_or(|due| found.as_ref().is_some_and(|found| found == due || is_newer(found, due)));
     if is_right { Ending::Read(found) } else { Ending::Misled(found) }
 }
 
@@ -186,7 +201,8 @@ fn person(world: &World<HashRing>, past: &[TraceEvent<HashRing>], node: NodeId, 
         (None, None) => (None, Mood::Calm, None),
         (None, Some(Ending::Saved(item))) => {
             let mood = if is_lost(world, item) { Mood::Hurt } else { Mood::Happy };
-            (Some(text!("hash-ring-board-has-saved", value = item.value)), mood, Some(item))
+            let saved = text!("hash-ring-board-has-saved", value = item.value);
+            (Some(if world.config().sloppy { dynamo::cost(past, node) } else { saved }), mood, Some(item))
         }
         (None, Some(Ending::Read(found))) => (Some(seeing(found)), Mood::Happy, found.as_ref()),
         (None, Some(Ending::Misled(found))) => (Some(seeing(found)), Mood::Hurt, found.as_ref()),
@@ -199,6 +215,7 @@ fn person(world: &World<HashRing>, past: &[TraceEvent<HashRing>], node: NodeId, 
     Person {
         node,
         status: match doing {
+            _ if dynamo::hides_views(world) => doing.unwrap_or_else(|| text!("hash-ring-board-is-online")),
             Some(doing) => text!("hash-ring-board-status", epoch, doing),
             None => text!("hash-ring-board-status-idle", epoch),
         },
@@ -211,7 +228,8 @@ fn person(world: &World<HashRing>, past: &[TraceEvent<HashRing>], node: NodeId, 
 
 /// Whether no server has this value, or any newer one.
 fn is_lost(world: &World<HashRing>, item: &Item) -> bool {
-    let mut held = explain::stores(world).flat_map(|(_, disk)| disk.items.values());
+    let mut held = explain::stores(world)
+        .flat_map(|(_, disk)| disk.items.values().chain(disk.hints.0.values().map(|hint| &hint.item)));
     !held.any(|other| other == item || other.version > item.version)
 }
 
