@@ -9,8 +9,8 @@ use super::games::{frame_after, game};
 fn a_substitute_costs_one_more_round_trip() {
     let status = |step, moves: &[&str]| say(&frame_after("dynamo-ring", step, moves).table.people[0].status);
     let save = "request c1 put food sushi";
-    assert_eq!(status("closed", &["crash n3", save]), "saved: 2 round trips, 2 disks");
-    assert_eq!(status("yesterdays-menu", &[save, "timeout c1"]), "saved: 3 round trips, 2 disks");
+    assert_eq!(status("closed", &["crash n3", save]), "2 round trips, 2 disks");
+    assert_eq!(status("yesterdays-menu", &[save, "timeout c1"]), "3 round trips, 2 disks");
 }
 
 #[test]

@@ -32,8 +32,8 @@ fn request(random: &mut Random, servers: u8) -> String {
     }
 }
 
-/// The cluster for a seed. Seeds cycle through five kinds of cluster.
-pub fn cluster_of(seed: u64, mutant: Option<&str>) -> Harness {
+/// The cluster for a seed. Seeds cycle through five kinds of cluster. `more` is a variant or a setting.
+pub fn cluster_of(seed: u64, more: Option<&str>) -> Harness {
     const KINDS: [&str; 5] = [
         "3 replicas=1 virtual-nodes=1",
         "4 replicas=1 virtual-nodes=2",
@@ -42,14 +42,14 @@ pub fn cluster_of(seed: u64, mutant: Option<&str>) -> Harness {
         "5 placement=1 replicas=1",
     ];
     let kind = KINDS[usize::try_from(seed % 5).expect("less than 5")];
-    Harness::with(&format!("{kind} clients=2 {}", mutant.unwrap_or_default()))
+    Harness::with(&format!("{kind} clients=2 {}", more.unwrap_or_default()))
 }
 
-/// Runs and checks one walk per seed. Returns the total numbers of membership changes and replies.
+/// Runs and checks two walks per seed, one with sloppy quorums. Returns the total numbers of membership changes and replies.
 fn check_walks(seeds: core::ops::Range<u64>, steps: u32) -> (usize, usize) {
     let (mut changes, mut answers) = (0, 0);
-    for seed in seeds {
-        let mut cluster = cluster_of(seed, None);
+    for (seed, quorums) in seeds.flat_map(|seed| [(seed, None), (seed, Some("sloppy=1"))]) {
+        let mut cluster = cluster_of(seed, quorums);
         WALKS.check(&mut cluster, seed, steps);
         recover_and_finish(&mut cluster, seed);
         changes += cluster.disk(VIEW_COORDINATOR.number()).settled.len();
@@ -61,14 +61,14 @@ fn check_walks(seeds: core::ops::Range<u64>, steps: u32) -> (usize, usize) {
 #[test]
 fn no_walk_breaks_a_property_and_every_walk_recovers() {
     let (changes, answers) = check_walks(0..100, 1_500);
-    assert!(changes > 100 && answers > 1_000, "the walks made too little progress: {changes}, {answers}");
+    assert!(changes > 200 && answers > 2_000, "the walks made too little progress: {changes}, {answers}");
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn no_long_walk_breaks_a_property() {
     let (changes, answers) = check_walks(0..2_000, 4_000);
-    assert!(changes > 1_000 && answers > 10_000, "{changes}, {answers}");
+    assert!(changes > 2_000 && answers > 20_000, "{changes}, {answers}");
 }
 
 /// Repairs all faults and fires timers until none are left. Checks that every request has a reply and every node is in
@@ -81,6 +81,7 @@ fn recover_and_finish(cluster: &mut Harness, seed: u64) {
     let all_up_to_date = (2..=cluster.world().members().servers)
         .all(|number| cluster.disk(number).view(cluster.world().config()) == newest);
     assert!(!open && all_up_to_date && !newest.is_changing(), "seed {seed}: the run didn't finish\n{}", cluster.logs());
+    assert!(cluster.world().servers().all(|node| node.disk.hints.0.is_empty()), "seed {seed}: a hint is left");
     assert_eq!(cluster.violated, None, "seed {seed}");
 }
 

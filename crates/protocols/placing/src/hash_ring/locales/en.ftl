@@ -344,14 +344,14 @@ hash-ring-board-alarm-lost = The { $value } is lost!
 hash-ring-board-alarm-offline = The { $key } is offline!
 hash-ring-board-hand-off = Hand off
 hash-ring-board-taken = I have v{ $number }
-hash-ring-board-substitutes = { $substitute }, stand in for { $owner }!
+hash-ring-board-substitutes = I’ll ask { $substitute }.
 hash-ring-board-holds-for = I’m keeping { $value } for { $owners }.
 hash-ring-board-deletes-hint = I delete my hint.
 hash-ring-board-place = #{ $number }
-hash-ring-board-role-substitute = substitute
+hash-ring-board-owner-at = #{ $number } owner
 hash-ring-board-hint = hint
-hash-ring-board-for = v{ $number } for { $owners }
-hash-ring-board-cost = saved: { $rounds } round trips, { $writes } { $writes ->
+hash-ring-board-for = for { $owners }
+hash-ring-board-cost = { $rounds } round trips, { $writes } { $writes ->
     [one] disk
    *[other] disks
 }

@@ -3,17 +3,13 @@
 use quorum_board::table::{Cell, CellState, Row, Table, Token};
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
+use super::table;
 use crate::hash_ring::{HashRing, Hint, Note, VIEW_COORDINATOR, Write, cases::Silence, spec::explain};
 
 type Past = [TraceEvent<HashRing>];
 
 /// The columns that fit on a phone.
 const COLUMNS_MAX: usize = 5;
-
-/// Views are left out while they can't matter.
-pub fn hides_views(world: &World<HashRing>) -> bool {
-    world.config().sloppy && world.config().spare == 0 && explain::newest(world).epoch == 1
-}
 
 pub fn extend(table: &mut Table, world: &World<HashRing>, past: &Past, keys: &[&str]) {
     let (config, view) = (world.config(), explain::newest(world));
@@ -23,18 +19,19 @@ pub fn extend(table: &mut Table, world: &World<HashRing>, past: &Past, keys: &[&
     }
     let list = config.places.preference_list(view.members, keys[0]);
     for column in &mut table.columns {
-        if hides_views(world) {
-            column.exhibits.clear();
-        }
+        column.exhibits.clear();
         if has_substitutes {
             column.cells.push(hint_cell(world, past, column.node));
         }
-        // Each key has its own list, so only the rows can show the owners of several.
-        if keys.len() > 1 {
-            column.status = None;
-        } else if let Some(index) = list.iter().position(|node| *node == column.node) {
-            column.badge = Some(Token::saying(text!("hash-ring-board-place", number = index + 1)));
-            column.status = column.status.take().or(has_substitutes.then(|| text!("hash-ring-board-role-substitute")));
+        if let Some(index) = list.iter().position(|node| *node == column.node) {
+            let number = index + 1;
+            column.status = match world.node(column.node).disk.hints.0.values().next() {
+                // Each key has its own list, so only the rows can show the owners of several.
+                _ if keys.len() > 1 => None,
+                Some(hint) => Some(text!("hash-ring-board-for", owners = explain::list(hint.owners))),
+                None if number <= config.replicas as usize => Some(text!("hash-ring-board-owner-at", number)),
+                None => Some(text!("hash-ring-board-place", number)),
+            };
         }
     }
     if has_substitutes {
@@ -55,10 +52,9 @@ fn hint_cell(world: &World<HashRing>, past: &Past, node: NodeId) -> Cell {
         _ => None,
     });
     let held = world.node(node).disk.hints.0.values().next();
-    let Some(Hint { item, owners, .. }) = held.or(latest) else { return Cell::default() };
-    let words = text!("hash-ring-board-for", number = item.version.number, owners = explain::list(*owners));
     let state = if held.is_some() { CellState::Filled } else { CellState::Faded };
-    Cell { state, token: Some(Token { words: Some(words), ..Token::of(&item.value) }), ..Cell::default() }
+    let cell = |hint: &Hint| Cell { state, token: Some(table::token(&hint.item)), ..Cell::default() };
+    held.or(latest).map(cell).unwrap_or_default()
 }
 
 /// What a client's last write has cost until its answer: how often it has sent letters, and the disk writes of its value.

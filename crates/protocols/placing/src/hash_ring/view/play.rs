@@ -231,8 +231,8 @@ fn comment(Event { before, after, .. }: &Event<'_, HashRing>, node: NodeId, note
             let rule = if config.sloppy { "silent" } else { "replicas" };
             Remark::says(node, rule, text!("hash-ring-board-skips", servers = explain::list(*servers)))
         }
-        Note::Substitutes { substitute, owner } => {
-            Remark::says(node, "silent", text!("hash-ring-board-substitutes", substitute, owner))
+        Note::Substitutes { substitute, .. } => {
+            Remark::says(node, "silent", text!("hash-ring-board-substitutes", substitute))
         }
         _ => return None,
     })

@@ -15,13 +15,7 @@ use crate::hash_ring::{Config, HashRing, Item, Nodes, Placement, View, places, s
 pub fn arrangement(world: &World<HashRing>) -> Arrangement {
     let (config, view) = (world.config(), explain::newest(world));
     let all = config.storage();
-    let mut order: Vec<NodeId> = Vec::new();
-    let points = config.places.points(all).iter().map(|point| places::node(point.member));
-    for node in points.chain(all.iter()) {
-        if !order.contains(&node) {
-            order.push(node);
-        }
-    }
+    let order = distinct(config.places.points(all).iter().map(|point| places::node(point.member)).chain(all.iter()));
     let names = explain::keys(world);
     let owner = |key: &str| {
         let among = |members| config.places.owners(members, key).first().copied();
@@ -39,6 +33,12 @@ pub fn arrangement(world: &World<HashRing>) -> Arrangement {
     // The stage draws each server once. With virtual nodes, a ring would show the wrong neighbors.
     let is_ring = config.places.points(all).len() == all.iter().count();
     if is_ring { Arrangement::Ring(owners) } else { Arrangement::Buckets(owners) }
+}
+
+/// These nodes, each only where it first appears.
+fn distinct(nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
+    let mut seen = BTreeSet::new();
+    nodes.filter(|node| seen.insert(*node)).collect()
 }
 
 /// The ring, according to the newest view.
@@ -90,16 +90,10 @@ fn keys(world: &World<HashRing>, view: View) -> Vec<RingKey> {
 fn ring_key(world: &World<HashRing>, view: View, key: &str) -> RingKey {
     let config = world.config();
     let held = |node: NodeId| world.node(node).disk.items.get(key);
-    let holding: Nodes =
-        explain::stores(world).filter(|(node, _)| held(*node).is_some()).map(|(node, _)| node).collect();
+    let holding: Nodes = config.storage().iter().filter(|node| held(*node).is_some()).collect();
     let owners = config.places.owners(view.members, key);
     let next = view.next.map(|next| config.places.owners(next, key)).unwrap_or_default();
-    let mut holders: Vec<NodeId> = Vec::new();
-    for node in owners.iter().chain(&next).copied().chain(holding.iter()).filter(|node| holding.has(*node)) {
-        if !holders.contains(&node) {
-            holders.push(node);
-        }
-    }
+    let holders = distinct(owners.iter().chain(&next).copied().chain(holding.iter()).filter(|node| holding.has(*node)));
     let newest: Option<&Item> = holders.iter().filter_map(|node| held(*node)).max_by_key(|item| item.version);
     let gains: Nodes = next.iter().copied().filter(|node| !owners.contains(node)).collect();
     let note = newest.map(|Item { value, version }| {

@@ -67,7 +67,7 @@ fn keys(past: &[TraceEvent<HashRing>]) -> Vec<&str> {
     keys
 }
 
-fn token(Item { version, value }: &Item) -> Token {
+pub fn token(Item { version, value }: &Item) -> Token {
     Token { words: Some(text!("hash-ring-board-version", number = version.number)), ..Token::of(value) }
 }
 
@@ -202,7 +202,9 @@ fn person(world: &World<HashRing>, past: &[TraceEvent<HashRing>], node: NodeId, 
         (None, Some(Ending::Saved(item))) => {
             let mood = if is_lost(world, item) { Mood::Hurt } else { Mood::Happy };
             let saved = text!("hash-ring-board-has-saved", value = item.value);
-            (Some(if world.config().sloppy { dynamo::cost(past, node) } else { saved }), mood, Some(item))
+            // A key's first value only sets the scene.
+            let has_cost = world.config().sloppy && item.version.number > 1;
+            (Some(if has_cost { dynamo::cost(past, node) } else { saved }), mood, Some(item))
         }
         (None, Some(Ending::Read(found))) => (Some(seeing(found)), Mood::Happy, found.as_ref()),
         (None, Some(Ending::Misled(found))) => (Some(seeing(found)), Mood::Hurt, found.as_ref()),
@@ -215,7 +217,7 @@ fn person(world: &World<HashRing>, past: &[TraceEvent<HashRing>], node: NodeId, 
     Person {
         node,
         status: match doing {
-            _ if dynamo::hides_views(world) => doing.unwrap_or_else(|| text!("hash-ring-board-is-online")),
+            _ if world.config().sloppy => doing.unwrap_or_else(|| text!("hash-ring-board-is-online")),
             Some(doing) => text!("hash-ring-board-status", epoch, doing),
             None => text!("hash-ring-board-status-idle", epoch),
         },
