@@ -7,6 +7,7 @@ pub mod coordination;
 pub mod dice;
 mod family;
 mod handler;
+pub mod if_used;
 pub mod linearizable;
 pub mod log;
 pub mod machine;

@@ -9,13 +9,13 @@
 
 use std::{cmp::Ordering, collections::VecDeque};
 
-use quorum_common::session::Serial;
+use quorum_common::{if_used::IfUsed, session::Serial};
 use quorum_kernel::{Input, NodeId};
 use serde::Serialize;
 
 use super::{
     Config, Epoch, HashRing, Item, Message, Nodes, Note, Outcome, Reply, Request, Timer, VIEW_COORDINATOR, Version,
-    View, if_used::IfUsed,
+    View,
 };
 use crate::Handler;
 

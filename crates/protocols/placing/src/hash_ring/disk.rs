@@ -2,11 +2,14 @@
 
 use std::{collections::BTreeMap, fmt, sync::Arc};
 
-use quorum_common::session::{Serial, is_zero};
+use quorum_common::{
+    if_used::IfUsed,
+    session::{Serial, is_zero},
+};
 use quorum_kernel::NodeId;
 use serde::Serialize;
 
-use super::{Config, Hint, Nodes, Outcome, View, if_used::IfUsed};
+use super::{Config, Hint, Nodes, Outcome, View};
 
 /// The version of a value. The larger of two versions is the newer one. Versions are unique, because a client writes
 /// one value at a time and counts its boots on disk.

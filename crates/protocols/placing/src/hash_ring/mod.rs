@@ -80,7 +80,6 @@ mod disk;
 mod drafts;
 mod endurance;
 mod hints;
-mod if_used;
 mod membership;
 mod message;
 mod nodes;

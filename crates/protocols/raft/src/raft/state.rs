@@ -1,12 +1,9 @@
 //! What's in a server's memory: the "volatile state" of figure 2. The roles of figure 4 are types, so only a candidate
 //! can become leader.
 
-use std::{
-    collections::BTreeSet,
-    hash::{Hash, Hasher},
-    sync::Arc,
-};
+use std::{collections::BTreeSet, sync::Arc};
 
+pub use quorum_common::if_used::IfUsed;
 use quorum_kernel::{NodeId, Renaming};
 use serde::{Serialize, Serializer};
 
@@ -131,26 +128,6 @@ pub struct WaitingRead<S: Service> {
     /// The servers that have answered any heartbeat since, if a table of cases asks for that.
     #[serde(skip)]
     pub heard: IfUsed<Servers>,
-}
-
-/// A field that only some settings use. While it has its default value, it isn't shown or hashed. So it doesn't change
-/// the digests of runs with other settings.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(transparent)]
-pub struct IfUsed<T>(pub T);
-
-impl<T: Default + PartialEq> IfUsed<T> {
-    pub(super) fn is_unused(&self) -> bool {
-        self.0 == T::default()
-    }
-}
-
-impl<T: Default + PartialEq + Hash> Hash for IfUsed<T> {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        if !self.is_unused() {
-            self.0.hash(hasher);
-        }
-    }
 }
 
 fn by_server<S: Serializer>(progress: &[Progress], serializer: S) -> Result<S::Ok, S::Error> {
