@@ -9,7 +9,7 @@ use quorum_common::{
 use quorum_kernel::NodeId;
 use serde::Serialize;
 
-use super::{Config, Hint, Nodes, Outcome, View};
+use super::{Config, Epoch, Nodes, Outcome, View};
 
 /// The version of a value. The larger of two versions is the newer one. Versions are unique, because a client writes
 /// one value at a time and counts its boots on disk.
@@ -42,6 +42,16 @@ pub struct Item {
 
 /// A key with its value and version, as sent to another node.
 pub type KeyCopy = (Arc<str>, Item);
+
+/// A key's newest value that a substitute keeps for other nodes.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Hint {
+    pub item: Item,
+    /// The owners that still have to confirm it.
+    pub owners: Nodes,
+    /// The view in which they're owners.
+    pub epoch: Epoch,
+}
 
 /// A node's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]

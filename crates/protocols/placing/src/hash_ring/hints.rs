@@ -5,20 +5,9 @@ use std::sync::Arc;
 
 use quorum_common::session::Serial;
 use quorum_kernel::NodeId;
-use serde::Serialize;
 
-use super::{Config, Epoch, HashRing, Item, Message, Nodes, Timer, Version, View, Write, cases::Address};
+use super::{Config, Epoch, HashRing, Hint, Item, Message, Nodes, Timer, Version, View, Write, cases::Address};
 use crate::Handler;
-
-/// A key's newest value that a substitute keeps for other nodes.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Hint {
-    pub item: Item,
-    /// The owners that still have to confirm it.
-    pub owners: Nodes,
-    /// The view in which they're owners.
-    pub epoch: Epoch,
-}
 
 impl Hint {
     /// The nodes that have to get the value in a view. A handover only copies from owners, so it can have missed the
@@ -90,9 +79,8 @@ impl Handler<'_, '_, HashRing, ()> {
         let Some(hint) = self.disk().hints.0.get(&key).filter(|_| epoch == view.epoch).cloned() else { return };
         self.fx.rule("hand-over");
         let [.., older, same] = self.config.cases.deletes;
-        let is_current = version >= hint.item.version;
-        let case = if is_current { same } else { older };
-        if case.unwrap_or(is_current) {
+        let is_done = if version >= hint.item.version { same.unwrap_or(true) } else { older.unwrap_or(false) };
+        if is_done {
             let unconfirmed = hint.receivers(self.config, view, &key).without(owner);
             self.save_hint(key, hint.item, unconfirmed);
         }

@@ -98,8 +98,7 @@ use crate::Handler;
 
 pub use client::{Call, Client, Phase};
 pub use config::Config;
-pub use disk::{Disk, Item, KeyCopy, Version, Write};
-pub use hints::Hint;
+pub use disk::{Disk, Hint, Item, KeyCopy, Version, Write};
 pub use membership::{Epoch, View};
 pub use message::{Message, Note, Timer};
 pub use nodes::Nodes;

@@ -1,8 +1,10 @@
 //! What cards and letters show: extra fields, from which the text makes their words, and the keys on each card.
 
+use quorum_board::table::Token;
 use quorum_kernel::{
     NodeId, World,
     inspect::{self, Field, KeyOwner},
+    text,
 };
 
 use crate::hash_ring::{Config, HashRing, Item, Message, Nodes, State, View};
@@ -48,6 +50,10 @@ pub fn message(message: &Message) -> Vec<Field> {
 /// A value with its version's number, such as `pizza v1`.
 pub fn label(item: &Item) -> String {
     format!("{} v{}", item.value, item.version.number)
+}
+
+pub fn token(Item { version, value }: &Item) -> Token {
+    Token { words: Some(text!("hash-ring-board-version", number = version.number)), ..Token::of(value) }
 }
 
 fn handover(view: View) -> Field {

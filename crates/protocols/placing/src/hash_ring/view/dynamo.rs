@@ -3,7 +3,7 @@
 use quorum_board::table::{Cell, CellState, Row, Table, Token};
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
-use super::table;
+use super::cards::token;
 use crate::hash_ring::{HashRing, Hint, Note, VIEW_COORDINATOR, Write, cases::Silence, spec::explain};
 
 type Past = [TraceEvent<HashRing>];
@@ -53,7 +53,7 @@ fn hint_cell(world: &World<HashRing>, past: &Past, node: NodeId) -> Cell {
     });
     let held = world.node(node).disk.hints.0.values().next();
     let state = if held.is_some() { CellState::Filled } else { CellState::Faded };
-    let cell = |hint: &Hint| Cell { state, token: Some(table::token(&hint.item)), ..Cell::default() };
+    let cell = |hint: &Hint| Cell { state, token: Some(token(&hint.item)), ..Cell::default() };
     held.or(latest).map(cell).unwrap_or_default()
 }
 

@@ -6,7 +6,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
-use super::{dynamo, sample};
+use super::{cards::token, dynamo, sample};
 use crate::hash_ring::{
     Call, Change, HashRing, Item, Message, Nodes, Note, Phase, Reply, Request, State, VIEW_COORDINATOR, Version, Write,
     spec::explain,
@@ -65,10 +65,6 @@ fn keys(past: &[TraceEvent<HashRing>]) -> Vec<&str> {
         }
     }
     keys
-}
-
-pub fn token(Item { version, value }: &Item) -> Token {
-    Token { words: Some(text!("hash-ring-board-version", number = version.number)), ..Token::of(value) }
 }
 
 fn column(world: &World<HashRing>, past: &[TraceEvent<HashRing>], node: NodeId, keys: &[&str]) -> Column {
