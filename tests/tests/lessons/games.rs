@@ -27,6 +27,7 @@ pub const GAMES: [&str; 8] = [
     "raft-at-work",
     "zookeeper-at-work",
     "beyond-two-phase-commit",
+    "dynamo-ring",
 ];
 
 /// The IDs of all games, including the short ones. `homework.rs` tests the problem sets.
@@ -237,6 +238,7 @@ fn a_win_is_an_ordinary_run_that_breaks_the_same_property() {
     assert_wins_are_recordings::<TwoPhaseCommit>("beyond-two-phase-commit");
     assert_wins_are_recordings::<RedisLock>("invent-lock");
     assert_wins_are_recordings::<HashRing>("invent-ring");
+    assert_wins_are_recordings::<HashRing>("dynamo-ring");
     assert_wins_are_recordings::<quorum_protocols::raft_complete::RaftComplete>("raft-at-work");
     assert_wins_are_recordings::<quorum_protocols::zookeeper::ZooKeeper>("zookeeper-at-work");
 }

@@ -8,6 +8,7 @@ pub mod dice;
 mod family;
 pub mod faults;
 mod handler;
+pub mod if_used;
 pub mod linearizable;
 pub mod log;
 pub mod machine;

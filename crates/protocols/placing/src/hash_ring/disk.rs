@@ -2,11 +2,14 @@
 
 use std::{collections::BTreeMap, fmt, sync::Arc};
 
-use quorum_common::session::{Serial, is_zero};
+use quorum_common::{
+    if_used::IfUsed,
+    session::{Serial, is_zero},
+};
 use quorum_kernel::NodeId;
 use serde::Serialize;
 
-use super::{Config, Nodes, Outcome, View};
+use super::{Config, Epoch, Nodes, Outcome, View};
 
 /// The version of a value. The larger of two versions is the newer one. Versions are unique, because a client writes
 /// one value at a time and counts its boots on disk.
@@ -40,6 +43,16 @@ pub struct Item {
 /// A key with its value and version, as sent to another node.
 pub type KeyCopy = (Arc<str>, Item);
 
+/// A key's newest value that a substitute keeps for other nodes.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Hint {
+    pub item: Item,
+    /// The owners that still have to confirm it.
+    pub owners: Nodes,
+    /// The view in which they're owners.
+    pub epoch: Epoch,
+}
+
 /// A node's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Disk {
@@ -58,6 +71,9 @@ pub struct Disk {
     pub asked_by: Option<(NodeId, Serial)>,
     /// On the coordinator: each client's latest finished request for a change, and its answer.
     pub answered: BTreeMap<NodeId, (Serial, Outcome)>,
+    /// On a substitute: the values that it keeps for other nodes, by their keys.
+    #[serde(skip_serializing_if = "IfUsed::is_unused")]
+    pub hints: IfUsed<BTreeMap<Arc<str>, Hint>>,
 }
 
 /// A change to a node's disk.
@@ -77,6 +93,8 @@ pub enum Write {
     Settled { view: View },
     /// The coordinator answers a request that changes nothing.
     Answered { client: NodeId, serial: Serial, outcome: Outcome },
+    /// A substitute saves or deletes a hint.
+    Hint { key: Arc<str>, hint: Option<Hint> },
 }
 
 impl Disk {
@@ -106,7 +124,14 @@ impl Disk {
                 }
             }
             Write::Answered { client, serial, outcome } => drop(self.answered.insert(*client, (*serial, *outcome))),
+            Write::Hint { key, hint: Some(hint) } => drop(self.hints.0.insert(key.clone(), hint.clone())),
+            Write::Hint { key, hint: None } => drop(self.hints.0.remove(key)),
         }
+    }
+
+    /// A key's values on this disk: the node's own, and the one in a hint.
+    pub fn copies(&self, key: &str) -> impl Iterator<Item = &Item> {
+        self.items.get(key).into_iter().chain(self.hints.0.get(key).map(|hint| &hint.item))
     }
 
     /// The newest view that this server knows.

@@ -1,8 +1,10 @@
 //! What cards and letters show: extra fields, from which the text makes their words, and the keys on each card.
 
+use quorum_board::table::Token;
 use quorum_kernel::{
     NodeId, World,
     inspect::{self, Field, KeyOwner},
+    text,
 };
 
 use crate::hash_ring::{Config, HashRing, Item, Message, Nodes, State, View};
@@ -35,15 +37,12 @@ pub fn message(message: &Message) -> Vec<Field> {
     let mut fields = inspect::fields(message);
     match message {
         Message::Announce { view } | Message::Stale { view } => fields.push(handover(*view)),
-        Message::Value { item: Some(item), .. } | Message::Store { item, .. } => {
-            fields.push(Field::one("label", label(item)));
-        }
         Message::Copy { items, .. } => {
             if let [(key, item)] = items.as_slice() {
                 fields.extend([Field::one("key", key), Field::one("label", label(item))]);
             }
         }
-        _ => {}
+        _ => fields.extend(message.item().map(|item| Field::one("label", label(item)))),
     }
     fields
 }
@@ -51,6 +50,10 @@ pub fn message(message: &Message) -> Vec<Field> {
 /// A value with its version's number, such as `pizza v1`.
 pub fn label(item: &Item) -> String {
     format!("{} v{}", item.value, item.version.number)
+}
+
+pub fn token(Item { version, value }: &Item) -> Token {
+    Token { words: Some(text!("hash-ring-board-version", number = version.number)), ..Token::of(value) }
 }
 
 fn handover(view: View) -> Field {
