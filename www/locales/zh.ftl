@@ -2290,6 +2290,8 @@ board-verb-wait = 等 1 秒
 board-did-wait = 过去了一秒。
 board-verb-set-back = 时钟 −5 秒
 board-did-set-back = { $node }的时钟回拨了五秒。
+board-verb-set-ahead = 时钟 +5 秒
+board-did-set-ahead = { $node }的时钟向前跳了五秒。
 board-did-crash-after = { $node }做完这一步就崩溃了：{ $step }
 board-did-deliver = { $from }的信送到了{ $to }。
 board-did-drop = { $from }寄给{ $to }的信丢了。
@@ -2325,6 +2327,7 @@ board-budget = { $verb ->
         [heal] 接通
         [wait] 等待
         [set-back] 回拨
+        [set-ahead] 跳变
        *[crash] 崩溃
     }还剩 { $count } 次
 board-held = 信件要等你“放手”。

@@ -13,6 +13,7 @@ mod board_pbft;
 mod board_primary_backup;
 mod board_quorum_store;
 mod board_raft_at_work;
+mod board_redlock;
 mod board_replicas;
 mod board_runs;
 mod board_saga;

@@ -69,7 +69,7 @@ fn generated(game: &Game, board: AnyBoard, dice: &mut Dice) -> Option<(Level, Bo
     let any_verb = Verb::ALL
         .map(|(_, word)| word.to_owned())
         .into_iter()
-        .filter(|word| !["request", "set-back"].contains(&&**word));
+        .filter(|word| !["request", "set-back", "set-ahead"].contains(&&**word));
     let verbs: Vec<_> = levels().flat_map(|it| it.verbs.keys().cloned()).chain(any_verb).collect();
     (level.goal, level.misses) = (Vec::new(), Vec::new());
     if level.twin.is_empty() {
@@ -119,7 +119,7 @@ fn try_everything(arena: &dyn Arena) -> Result<usize, usize> {
 }
 
 fn compare_on_all_boards(levels: usize) {
-    assert_eq!(boards().len(), 16);
+    assert_eq!(boards().len(), 17);
     for board in boards() {
         let (games, dice, mut wins, mut proofs) = (games_on(board), &mut Dice(1), 0, 0);
         let all = std::iter::repeat_with(|| generated(&games[dice.below(games.len())], board, dice));

@@ -38,11 +38,13 @@ pub enum Verb {
     Wait,
     /// A server's clock loses a few ticks, so its timers run longer.
     SetBack,
+    /// It gains as many, so its timers expire early.
+    SetAhead,
 }
 
 impl Verb {
     /// All verbs, each with its word in levels and in the labels of moves.
-    pub const ALL: [(Self, &str); 15] = [
+    pub const ALL: [(Self, &str); 16] = [
         (Self::Deliver, "deliver"),
         (Self::Drop, "drop"),
         (Self::Interrupt, "interrupt"),
@@ -58,6 +60,7 @@ impl Verb {
         (Self::LetGo, "let-go"),
         (Self::Wait, "wait"),
         (Self::SetBack, "set-back"),
+        (Self::SetAhead, "set-ahead"),
     ];
 
     /// Its word in [`Verb::ALL`].

@@ -35,8 +35,8 @@ pub trait Playable: LabProtocol {
     /// The ID of the sentence that says that a person's timer has expired. Its argument is `node`.
     const PERSON_TIMES_OUT: &'static str = "board-did-retry";
 
-    /// With bounded timing, the board has a clock, and the verb `wait` lets one tick pass. If its `drift` is 0, the verb
-    /// `set-back` changes a server's clock.
+    /// With bounded timing, the board has a clock, and the verb `wait` lets one tick pass. If its `drift` is 0, the verbs
+    /// `set-back` and `set-ahead` change a server's clock.
     fn timing(_config: &Self::Config) -> Timing {
         Timing::Asynchronous
     }

@@ -17,6 +17,8 @@ board-verb-wait = Wait 1 s
 board-did-wait = One second passes.
 board-verb-set-back = Clock −5 s
 board-did-set-back = { $node }’s clock jumps back five seconds.
+board-verb-set-ahead = Clock +5 s
+board-did-set-ahead = { $node }’s clock jumps ahead five seconds.
 board-did-crash-after = { $node } crashes after this step: { $step }
 board-did-deliver = { $from }’s letter reaches { $to }.
 board-did-drop = { $from }’s letter to { $to } is lost.
@@ -52,6 +54,7 @@ board-budget = { $verb ->
         [heal] Repairs
         [wait] Seconds
         [set-back] Clock jumps
+        [set-ahead] Clock jumps
        *[crash] Crashes
     } left: { $count }
 board-held = Letters wait for “Let go”.

@@ -12,8 +12,9 @@ pub fn serve<P: Playable>() {
     serve_board(AnyBoard::of::<P>(), P::ENGLISH);
 }
 
-/// Generic code would be compiled with the family's program, for speed instead of size.
-fn serve_board(board: AnyBoard, english: &str) {
+/// Like [`serve`], with the English text that the board needs. It isn't generic, because generic code would be compiled
+/// with the family's program, for speed instead of size.
+pub fn serve_board(board: AnyBoard, english: &str) {
     let mut session = None;
     on_message(move |message| {
         let request = if let Message::Bytes(bytes) = message { postcard::from_bytes(&bytes).ok() } else { None };

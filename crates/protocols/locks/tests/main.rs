@@ -12,8 +12,8 @@ fn audits() -> Vec<Audit> {
             ..Audit::of::<quorum_locks::redis::Request>("redis-lock", 388_188)
         },
         Audit {
-            // Its masters have no replicas, and its clients don't renew the lock.
-            unreached: &["Get", "Replicate", "Extend", "Renew", "Renewed"],
+            // Its masters have no replicas.
+            unreached: &["Get", "Replicate", "Extend"],
             rare: &[("redlock-limit-disk", "new-disk")],
             planted: &[("exclusion", Planted::Variant("deletes-anyones"))],
             ..Audit::of::<quorum_locks::redis::Request>("redlock", 6_614_764)
@@ -22,4 +22,4 @@ fn audits() -> Vec<Audit> {
 }
 
 // With the default settings, the work ends before the first renewal. `redis/renewal.rs` sweeps longer work.
-quorum_testing::standard_tests!(quorum_locks, audits: audits, too_deep_for_sweeps: "renews-unconfirmed");
+quorum_testing::standard_tests!(quorum_locks, audits: audits, too_deep_for_sweeps: "renews-unconfirmed", "first-yes-extends");

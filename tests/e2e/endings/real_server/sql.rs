@@ -11,6 +11,7 @@ pub const CHECKS: &[Check] = &[
     ("fencing-tokens", |shell, code| the_last_reader_wins(shell, code, "token", ["33", "34"])),
     ("fencing-tokens", an_old_token_cannot_read),
     ("redlock-and-the-pause", |shell, code| the_last_reader_wins(shell, code, "me", ["'b7'", "'a2'"])),
+    ("redlock-at-work", |shell, code| the_last_reader_wins(shell, code, "me", ["'b7'", "'a2'"])),
     ("synchronous-or-asynchronous", waits_for_the_standby),
 ];
 

@@ -1,4 +1,4 @@
-//! The program that plays this family's games on the board.
+//! The program that plays the games about one Redis server on the board.
 
 fn main() {
     quorum_engine::board::serve::<quorum_locks::redis::RedisLock>();

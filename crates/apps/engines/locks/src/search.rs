@@ -1,7 +1,8 @@
 //! The program that searches, checks lessons and grades for this family in the page.
 
+use quorum_locks::{Family, redis};
+
 fn main() {
-    quorum_engine::search::serve_with_board::<quorum_locks::Family, quorum_locks::redis::RedisLock>(
-        quorum_locks::Family::searcher().into(),
-    );
+    let jobs = quorum_jobs::Jobs::from(Family::searcher()).with_board(quorum_board::AnyBoard::of::<redis::Redlock>());
+    quorum_engine::search::serve_with_board::<Family, redis::RedisLock>(jobs);
 }

@@ -80,7 +80,7 @@ fn buttons<P: Playable>(
             (Verb::Request, Some(request)) if is_named && P::request_on(request).is_none() => {
                 P::takers(&position.world, seat, request).len().max(1)
             }
-            (Verb::Crash | Verb::Wipe | Verb::Timeout, _) => {
+            (Verb::Crash | Verb::Wipe | Verb::Timeout | Verb::SetAhead, _) => {
                 usize::from(is_named || permit.seat.is_none() && !seat.is_client())
             }
             (Verb::Freeze, _) => usize::from(is_named || permit.seat.is_none() && seat.is_client()),

@@ -16,8 +16,8 @@ const TIMER_ROUNDS: usize = 4;
 /// The same for a board with a clock, in ticks.
 const TICKS_MAX: usize = 8;
 
-/// How far one move sets a clock back. The verb's button says so.
-const SET_BACK_TICKS: usize = 5;
+/// How far one move sets a clock back or ahead. The verbs' buttons say so.
+const JUMP_TICKS: usize = 5;
 
 /// How often waiting letters can be answered by more of them, before a timer gets a turn.
 const WAVES_MAX: usize = 24;
@@ -108,7 +108,17 @@ impl<'a, P: Playable> Mover<'a, P> {
             (Verb::Freeze, Deed::OnNode(node)) => self.apply(&Action::Pause(*node)),
             (Verb::Thaw, Deed::OnNode(node)) => self.apply(&Action::Resume(*node)),
             (Verb::SetBack, Deed::OnNode(node)) => {
-                (0..SET_BACK_TICKS).for_each(|_| self.apply(&Action::Slip(*node, ClockSlip::Lose)));
+                (0..JUMP_TICKS).for_each(|_| self.apply(&Action::Slip(*node, ClockSlip::Lose)));
+            }
+            (Verb::SetAhead, Deed::OnNode(node)) => {
+                for _ in 0..JUMP_TICKS {
+                    // A clock can't pass a timer that's due, so that has to expire first.
+                    let gain = Action::Slip(*node, ClockSlip::Gain);
+                    if self.position.world.refusal(&gain).is_none() {
+                        self.apply(&gain);
+                    }
+                    self.finish_exchanges();
+                }
             }
             (_, Deed::OnNode(node)) => self.time_out(*node),
             (verb, Deed::OnLink(a, b)) => {

@@ -91,7 +91,14 @@ fn add<P: Playable>(position: &Position<P>, permit: &Permit<P>, found: &mut dyn 
         }
         Verb::Wait => found(Deed::OnNetwork, world.timing() != Timing::Asynchronous),
         Verb::LetGo => found(Deed::OnNetwork, true),
-        Verb::Crash | Verb::Restart | Verb::Wipe | Verb::Timeout | Verb::Freeze | Verb::Thaw | Verb::SetBack => {
+        Verb::Crash
+        | Verb::Restart
+        | Verb::Wipe
+        | Verb::Timeout
+        | Verb::Freeze
+        | Verb::Thaw
+        | Verb::SetBack
+        | Verb::SetAhead => {
             for seat in position.seats().filter(|seat| is_named(*seat)) {
                 let node = if seat.is_client() { P::agent(world.config(), seat) } else { seat };
                 let status = world.node(node).status;
@@ -100,6 +107,11 @@ fn add<P: Playable>(position: &Position<P>, permit: &Permit<P>, found: &mut dyn 
                     Verb::Restart => status == Status::Down,
                     Verb::Thaw => matches!(status, Status::Paused { .. }),
                     Verb::SetBack => !seat.is_client() && world.refusal(&Action::Slip(node, ClockSlip::Lose)).is_none(),
+                    Verb::SetAhead => {
+                        // A jump is only worth a button on a server that has a timer.
+                        let can_gain = world.refusal(&Action::Slip(node, ClockSlip::Gain)).is_none();
+                        !seat.is_client() && can_gain && world.timers(node).next().is_some()
+                    }
                     // With a clock, a node that has just woken up can't freeze again in the same tick.
                     Verb::Freeze => {
                         world.refusal(&Action::Pause(node)).is_none() && (seat.is_client() || permit.seat.is_some())

@@ -1,6 +1,6 @@
 //! Spells a position's actions as a recording does, so that the run can go on with a clock.
 
-use quorum_kernel::{Action, NodeId, Step, TraceEvent};
+use quorum_kernel::{Action, ClockSlip, NodeId, Step, TraceEvent};
 use serde::{Deserialize, Serialize};
 
 use super::journal::Journal;
@@ -46,8 +46,9 @@ fn label<P: Playable>(action: &Action<P>, earlier: &[TraceEvent<P>]) -> String {
         Action::Resume(node) => on("resume", node),
         Action::Cut { from, to } => on_link("cut", from, to),
         Action::Heal { from, to } => on_link("heal", from, to),
-        // No move sets a clock ahead, or duplicates a message.
-        Action::Slip(node, _) => format!("clock {node} -1ms"),
+        Action::Slip(node, ClockSlip::Lose) => format!("clock {node} -1ms"),
+        Action::Slip(node, ClockSlip::Gain) => format!("clock {node} +1ms"),
+        // No move duplicates a message.
         Action::Tick | Action::Duplicate { .. } => String::new(),
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use quorum_kernel::{Input, NodeId};
 
 use super::{
-    Deployment, Lock,
+    Deployment, Lock, Scheme,
     message::{Message, Note, Outcome, Pass, Reply, Set, Timer},
     state::{Client, Holding, Phase, Stage, Trying},
     store::Token,
@@ -38,7 +38,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
             Message::Answer { token, outcome } => self.answered(from, token, outcome),
             Message::Value { token, value } => self.read(token, value),
             Message::Written { token, accepted } => self.written(token, accepted),
-            Message::Renewed { token, number, accepted } => self.renewed(token, number, accepted),
+            Message::Renewed { token, number, accepted } => self.renewed(from, token, number, accepted),
             _ => unreachable!("clients are sent answers only"),
         }
     }
@@ -118,6 +118,10 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
                 trying.refused.insert(from);
                 self.state.master = self.config.other_master(from);
             }
+            Outcome::Outdated { last } => {
+                trying.refused.insert(from);
+                self.state.number = self.state.number.max(last);
+            }
             Outcome::Free => unreachable!("a SET never leaves the key free"),
         }
         let needed = self.config.needed();
@@ -144,7 +148,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         }
         self.fx.cancel_timer(Timer::Retry);
         self.fx.note(Note::Acquired(pass));
-        self.state.phase = Phase::Holding(Holding { pass, stage: Stage::Reading, renewals: 0 });
+        self.state.phase = Phase::Holding(Holding { pass, stage: Stage::Reading, renewals: 0, answers: [0; 2] });
         if self.config.bugs.expires_separately {
             self.send_all(&Message::Extend { token: pass.token, px: self.config.ttl });
         }
@@ -164,6 +168,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         // Releasing the lock cancels this timer, unless a variant forgets that.
         let Phase::Holding(holding) = &mut self.state.phase else { return self.renew_unconfirmed() };
         holding.renewals += 1;
+        holding.answers = [0; 2];
         let request = Message::Renew { token: holding.pass.token, number: holding.renewals, px: self.config.ttl };
         // This timer also measures how long ago the client asked, so it starts before the request is sent.
         self.fx.set_timer(Timer::Renew, self.config.renew_interval());
@@ -171,9 +176,12 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     }
 
     /// Moves the deadline if Redis has agreed to the latest renewal. Like a grant, it counts from when the client asked.
-    fn renewed(&mut self, token: Token, number: u32, accepted: bool) {
+    fn renewed(&mut self, from: NodeId, token: Token, number: u32, accepted: bool) {
         let Some(Holding { stage, renewals, .. }) = self.holding(token).copied() else { return };
         self.fx.rule("renew");
+        let verdict =
+            if K::SCHEME == Scheme::Majority { self.count_renewal(from, number, accepted) } else { Some(accepted) };
+        let Some(accepted) = verdict else { return };
         // The key is gone, or the deadline has passed. Either way, another client may have had the lock since.
         if !accepted || !self.has_time() {
             return self.give_up(stage);

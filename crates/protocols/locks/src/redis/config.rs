@@ -1,8 +1,8 @@
 //! The configuration of a cluster.
 
-use quorum_kernel::{After, BadChoice, Choice, Members, NodeId, Setting};
+use quorum_kernel::{After, BadChoice, Choice, Members, NodeId, Options, Setting};
 
-use super::cases::Cases;
+use super::cases::{Cases, MajorityCases};
 
 /// How many Redis servers have to grant the lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,8 +37,12 @@ pub struct Config {
     pub renews: bool,
     /// Whether a renewal only counts once Redis has confirmed it. If not, the lock doesn't promise one holder at a time.
     pub confirms_renewals: bool,
+    /// Whether a majority of Redlock's servers votes on each fencing token.
+    pub votes: bool,
     /// The cases that a learner or a variant has decided.
     pub cases: Cases,
+    /// Those that only Redlock has.
+    pub majority: MajorityCases,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
 }
@@ -72,6 +76,8 @@ pub struct Bugs {
     pub renews_after_release: bool,
     /// A client moves its deadline when it asks for a renewal, although Redis may never get the request.
     pub renews_unconfirmed: bool,
+    /// Each master counts its own grants, and a client uses the highest count that it hears as its fencing token.
+    pub highest_count: bool,
 }
 
 /// A key's time to live.
@@ -84,6 +90,10 @@ pub const WORK: Setting = Setting { id: "work", default: 30, min: 0, max: 60_000
 /// How a client renews its lock: not at all (0), without waiting for Redis (1), or correctly (2). Lessons have no
 /// protocol version, and some rely on the mistake, so 1 has to keep its meaning.
 pub const RENEWS: Setting = Setting { id: "renews", default: 0, min: 0, max: 2 };
+/// Whether a Redlock client extends its lock in the background.
+pub const WATCHDOG: Setting = Setting::switch("watchdog", false);
+/// Whether Redlock's servers vote on fencing tokens. The resource then checks those, whatever `fencing` says.
+pub const VOTED_TOKENS: Setting = Setting::switch("voted-tokens", false);
 
 /// A delay of exactly this many ticks, but at least one.
 fn exactly(ticks: u32) -> After {
@@ -112,9 +122,17 @@ impl Config {
             delayed_restart: on("delayed-restart")?,
             renews: renews > 0,
             confirms_renewals: renews == 2,
+            votes: false,
             cases: Cases::of(&choice.options),
+            majority: MajorityCases::default(),
             bugs: Bugs::default(),
         })
+    }
+
+    pub(super) fn with_redlocks_settings(self, options: &Options) -> Result<Self, BadChoice> {
+        let (renews, votes) = (WATCHDOG.of(options)? == 1, VOTED_TOKENS.of(options)? == 1);
+        let (fencing, majority) = (self.fencing || votes, MajorityCases::of(options));
+        Ok(Self { renews, confirms_renewals: renews, votes, fencing, majority, ..self })
     }
 
     /// The server that holds the resource: the last one.
@@ -145,7 +163,8 @@ impl Config {
     /// How many servers have to set the key: "the majority of the instances (at least 3)" of five.
     pub fn needed(&self) -> usize {
         let servers = self.lock_server_count();
-        if self.bugs.counts_half { (servers / 2).max(1) } else { servers / 2 + 1 }
+        let own = if self.bugs.counts_half { servers / 2 } else { servers / 2 + 1 };
+        self.majority.keys.map_or(own, usize::from).max(1)
     }
 
     /// Whether there's a replica. Redlock never has one.
@@ -153,9 +172,10 @@ impl Config {
         self.scheme == Scheme::Single && self.members.servers > 2
     }
 
-    /// Whether grants come with fencing tokens. Redlock has none, because only a single server can count all grants.
+    /// Whether grants come with fencing tokens. Redlock only has them if its servers vote, because none of them
+    /// sees all grants.
     pub fn has_fencing_tokens(&self) -> bool {
-        self.fencing && self.scheme == Scheme::Single
+        self.fencing && (self.scheme == Scheme::Single || self.votes)
     }
 
     /// How long a client can use a lock, counted from before it asks for it: "the initial validity time minus the time
@@ -194,7 +214,7 @@ impl Config {
 
     /// How long a Redis server stays silent after a crash: "at least a bit more than the max TTL".
     pub fn restart_delay(&self) -> After {
-        self.ttl + 1..=self.ttl + 1
+        exactly(self.majority.silence.map_or(self.ttl + 1, u32::from))
     }
 
     /// Whether a node is a Redis server.

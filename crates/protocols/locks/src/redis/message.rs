@@ -20,7 +20,7 @@ pub enum Message {
     Get { token: Token } = 1,
     /// Redis to client: the answer to [`Message::Set`] or [`Message::Get`].
     #[look(DiscCheck, Grant, "granted")]
-    #[look(DiscBar, Refuse, "taken", Message::Answer { outcome: Outcome::Taken | Outcome::ReadOnly, .. })]
+    #[look(DiscBar, Refuse, "taken", Message::Answer { outcome: Outcome::Taken | Outcome::ReadOnly | Outcome::Outdated { .. }, .. })]
     Answer { token: Token, outcome: Outcome } = 2,
     /// Client to Redis: deletes the key if it holds this token. There's no answer, because the client doesn't wait for
     /// one.
@@ -94,6 +94,8 @@ pub enum Outcome {
     Free,
     /// This is a replica: "READONLY You can't write against a read only replica."
     ReadOnly,
+    /// With voted tokens: the server has already voted for this token, which is no lower than the attempt's.
+    Outdated { last: u32 },
 }
 
 /// All of a master's keys, as sent to its replica.

@@ -12,9 +12,11 @@
 //!
 //! The algorithm is at the top of this folder. Start with `client.rs`, then read `server.rs` and `resource.rs`. `spec/`
 //! has the properties, the buggy variants and the searches. `view/` has what the lab shows, and the conditions that
-//! lessons can check. Its `play.rs` and `table.rs` put [`RedisLock`] on the board, where a tick is one second.
+//! lessons can check. Its `play.rs` and `table.rs` put both locks on the board, where a tick is one second, and
+//! `seats.rs` has Redlock's story.
 //!
 //! - `drafts.rs` has the code that only buggy variants run.
+//! - `majority.rs` has Redlock's watchdog and its voted tokens.
 //! - `store.rs` has a server's keys. The lock's value, such as `c1.1.1`, is a [`Token`] that no other attempt uses.
 //! - The client times its lease with [`Timer::Valid`], and the server with [`Timer::Expire`].
 //! - The client's last look at its clock and its write are two steps with a timer of zero ticks between them
@@ -44,7 +46,7 @@
 //! - The two servers decide between themselves which of them is master: the replica takes over after a period of
 //!   silence. In a real deployment, sentinels vote on that. But there, too, a master that was only cut off remains
 //!   master until it hears of the new one.
-//! - Only the lock on one server can be renewed (the setting `renews`). The value 2 follows the section “Making the
+//! - The setting `renews` renews the lock on one server. The value 2 follows the section “Making the
 //!   algorithm more reliable: Extending the lock”. The value 1 is unsafe: it behaves like the variant
 //!   `renews-unconfirmed`, so sweeps don't check *one holder* with it, or *exclusion* without fencing.
 //! - A client reads and writes once per lock.
@@ -58,6 +60,7 @@ mod client;
 mod config;
 mod drafts;
 mod endurance;
+mod majority;
 mod message;
 mod resource;
 mod server;
@@ -153,6 +156,8 @@ impl Deployment for Majority {
         config::MARGIN,
         config::WORK,
         Setting::switch("delayed-restart", true),
+        config::WATCHDOG,
+        config::VOTED_TOKENS,
     ];
     const MUTANTS: &'static [Mutant<Config>] = mutants::MAJORITY;
     const SEARCH: SearchPlan = searches::REDLOCK_WITHIN_FAULT_MODEL;
@@ -162,7 +167,8 @@ impl Deployment for Majority {
 impl Config {
     /// The correct cluster for the chosen size and settings.
     pub fn correct<K: Deployment>(choice: &Choice) -> Result<Self, BadChoice> {
-        Self::of(K::SCHEME, K::SETTINGS, choice)
+        let config = Self::of(K::SCHEME, K::SETTINGS, choice)?;
+        if K::SCHEME == Scheme::Majority { config.with_redlocks_settings(&choice.options) } else { Ok(config) }
     }
 }
 

@@ -10,7 +10,6 @@ use quorum_kernel::{Effects, Input, NodeId};
 use super::{
     Config, Deployment, Lock,
     cases::Reaction,
-    config::Scheme,
     message::{Message, Note, Pass},
     state::{Resource, Write},
 };
@@ -68,13 +67,14 @@ fn admits(config: &Config, resource: &Resource, pass: Pass, is_read: bool) -> bo
     if !config.fencing {
         return true;
     }
-    match config.scheme {
+    if config.has_fencing_tokens() {
         // "It remembers that it has already processed a write with a higher token number […], and so it rejects the
         // request" (Kleppmann). Here, reads count as well: once a client has read with a newer token, an older one
         // can't overwrite what it read.
-        Scheme::Single => pass.fence >= resource.highest,
+        pass.fence >= resource.highest
+    } else {
         // "We operate the read-modify-write only if the token is still the same when we write" (Sanfilippo).
-        Scheme::Majority => is_read || resource.claimed == Some(pass.token),
+        is_read || resource.claimed == Some(pass.token)
     }
 }
 
@@ -83,8 +83,9 @@ fn record_pass(config: &Config, resource: Resource, pass: Pass) -> Resource {
     if !config.fencing {
         return resource;
     }
-    match config.scheme {
-        Scheme::Single => Resource { highest: pass.fence, ..resource },
-        Scheme::Majority => Resource { claimed: Some(pass.token), ..resource },
+    if config.has_fencing_tokens() {
+        Resource { highest: pass.fence, ..resource }
+    } else {
+        Resource { claimed: Some(pass.token), ..resource }
     }
 }

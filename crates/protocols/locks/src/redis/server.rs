@@ -3,7 +3,7 @@
 use quorum_kernel::{Effects, Input, NodeId};
 
 use super::{
-    Config, Deployment, Lock,
+    Config, Deployment, Lock, Scheme,
     message::{Message, Note, Offset, Outcome, Pass, Set, Snapshot, Timer},
     state::{Redis, RedisDisk, Role, Write},
     store::{Entry, Key, Store, Token, Value},
@@ -89,16 +89,22 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
             return self.answer(client, token, Outcome::ReadOnly);
         }
         let nx = nx && !self.state.store.owner().is_some_and(|held| self.config.cases.replaces(held, token));
-        if !self.state.store.set(Key::Lock, Entry { value: Value::Token(token), px }, nx) {
+        if nx && self.state.store.get(Key::Lock).is_some() {
             return self.answer(client, token, Outcome::Taken);
         }
         let fence = if !self.config.has_fencing_tokens() {
             0
+        } else if K::SCHEME == Scheme::Majority {
+            match self.vote(token) {
+                Outcome::Granted { fence } => fence,
+                refusal => return self.answer(client, token, refusal),
+            }
         } else if self.config.bugs.fence_stands_still || self.config.bugs.clients_count {
             self.fence_in_draft(token)
         } else {
             self.state.store.increment(Key::Fence)
         };
+        self.state.store.set(Key::Lock, Entry { value: Value::Token(token), px }, nx);
         self.start_expiry_timers();
         self.fx.note(Note::Locked(Pass { token, fence }));
         self.persist();

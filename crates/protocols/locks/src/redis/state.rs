@@ -51,7 +51,7 @@ pub enum Role {
 /// A client's memory.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Client {
-    /// How many times it has tried to get the lock since it started.
+    /// The number of its latest attempt since it started. With voted tokens, it skips those that are used up.
     pub number: u32,
     /// The server that it thinks is master. Redlock doesn't use this.
     pub master: NodeId,
@@ -94,15 +94,25 @@ pub struct Holding {
     /// The number of the latest [`Message::Renew`](super::Message::Renew) for this lock, or 0 if there was none.
     #[serde(skip_serializing_if = "is_zero")]
     pub renewals: u32,
+    /// In Redlock: the servers that have refused that renewal, and those that have accepted it, with a bit for each.
+    #[serde(skip_serializing_if = "is_unanswered")]
+    pub answers: [u16; 2],
+}
+
+fn is_unanswered(answers: &[u16; 2]) -> bool {
+    *answers == [0; 2]
 }
 
 /// A field that only one setting uses must not change the digests of other runs.
 impl Hash for Holding {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let Self { pass, stage, renewals } = self;
+        let Self { pass, stage, renewals, answers } = self;
         (pass, stage).hash(hasher);
         if *renewals > 0 {
             renewals.hash(hasher);
+        }
+        if !is_unanswered(answers) {
+            answers.hash(hasher);
         }
     }
 }

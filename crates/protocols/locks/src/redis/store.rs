@@ -95,12 +95,18 @@ impl Store {
 
     /// `INCR key`: adds 1 to a number and returns the result. A missing key counts as 0.
     pub fn increment(&mut self, key: Key) -> u32 {
-        let number = match self.get(key).map(|entry| entry.value) {
-            Some(Value::Number(number)) => number + 1,
-            _ => 1,
-        };
+        let number = self.number(key) + 1;
         self.0.insert(key, Entry { value: Value::Number(number), px: None });
         number
+    }
+
+    fn number(&self, key: Key) -> u32 {
+        if let Some(Value::Number(number)) = self.get(key).map(|entry| entry.value) { number } else { 0 }
+    }
+
+    /// The last fencing token that the server has given out, or 0.
+    pub fn last_token(&self) -> u32 {
+        self.number(Key::Fence)
     }
 
     /// The token in the lock, or `None` if the lock is free.

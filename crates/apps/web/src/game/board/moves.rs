@@ -122,7 +122,7 @@ fn icon(verb: Verb) -> &'static str {
         Verb::Timeout | Verb::Wait => "timer",
         Verb::Freeze => "pause",
         Verb::Thaw | Verb::LetGo => "play",
-        Verb::SetBack => "clock",
+        Verb::SetBack | Verb::SetAhead => "clock",
         Verb::Cut => "cut",
         Verb::Heal => "heal",
     }

@@ -173,7 +173,7 @@ locks-rule-work-about = Read the value, work on it, check your timer, and write 
 locks-rule-fence = Fence.
 locks-rule-fence-about = Without fencing, the resource serves every client. With fencing, it saves the highest fencing token from any read or write, and rejects lower tokens. In Redlock, it rejects a write if another client has read the value since the writer did.
 locks-rule-renew = Renew.
-locks-rule-renew-about = If renewal is on, regularly ask for a new time to live while you hold the lock. A server agrees only if the key still has your token. Only restart your timer once it has agreed, and count from when you asked.
+locks-rule-renew-about = If renewal is on, regularly ask for a new time to live while you hold the lock. A server agrees only if the key still has your token. Only restart your timer once a majority has agreed, and count from when you asked.
 locks-rule-release = Release.
 locks-rule-release-about = When you’re done, ask the servers to delete the key. A server deletes it only if the key still contains your token.
 locks-rule-expire = Expire.
@@ -197,6 +197,7 @@ locks-letter-answer = { $outcome ->
     }
     [free] It’s free
     [taken] Taken. Try later
+    [outdated] Too low
    *[other] I’m only a replica
 }
 locks-letter-delete = { $compare ->

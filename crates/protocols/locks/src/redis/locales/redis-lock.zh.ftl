@@ -166,7 +166,7 @@ locks-rule-work-about = 读取值，进行处理，检查计时器，然后写�
 locks-rule-fence = 隔离。
 locks-rule-fence-about = 未启用隔离时，资源接受所有客户端的请求。启用后，它保存读写请求中最大的隔离令牌，并拒绝更小的令牌。在 Redlock 中，如果写入方读取之后又有别的客户端读过这个值，就拒绝写入。
 locks-rule-renew = 续期。
-locks-rule-renew-about = 如果启用了续期，持有锁期间定期申请新的存活时间。只有键里仍是你的令牌时，服务器才会同意。等它同意之后才能重设自己的计时器，而且要从发出申请的时刻算起。
+locks-rule-renew-about = 如果启用了续期，持有锁期间定期申请新的存活时间。只有键里仍是你的令牌时，服务器才会同意。等多数派同意之后才能重设自己的计时器，而且要从发出申请的时刻算起。
 locks-rule-release = 释放。
 locks-rule-release-about = 完成之后，请求删除键。只有键里仍是自己的令牌，服务器才会删除它。
 locks-rule-expire = 过期。
@@ -190,6 +190,7 @@ locks-letter-answer = { $outcome ->
     }
     [free] 锁空着
     [taken] 被占了，稍后再试
+    [outdated] 令牌太小
    *[other] 我只是副本
 }
 locks-letter-delete = { $compare ->

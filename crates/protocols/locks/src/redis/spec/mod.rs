@@ -66,6 +66,8 @@ fn exclusion_fault_model(config: &Config) -> Option<FaultModel> {
             FaultModel { loss: false, crash: false, timing: false, ..all }
         }
         (true, Scheme::Single) => FaultModel { crash: !can_forget_grants(config), ..all },
+        // Votes are on disk, so no fault repeats a token.
+        (true, Scheme::Majority) if config.votes => all,
         // A duplicate of an old read would set the resource's ID back. The resource copes with everything else.
         (true, Scheme::Majority) => FaultModel { duplication: false, ..all },
         (false, _) if can_outlast_key(config) => return None,

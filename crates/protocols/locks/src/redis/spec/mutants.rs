@@ -56,4 +56,11 @@ pub const MAJORITY: &[Mutant<Config>] = &[
         config.bugs.restarts_at_once = true;
     }),
     Mutant::new("counts-half", "one-holder", searches::COUNTS_HALF, |config| config.bugs.counts_half = true),
+    Mutant::new("first-yes-extends", "one-holder", searches::FIRST_YES_EXTENDS, |config| {
+        (config.renews, config.confirms_renewals) = (true, true);
+        config.majority.trust_first_yes();
+    }),
+    Mutant::new("highest-count", "exclusion", searches::HIGHEST_COUNT, |config| {
+        (config.fencing, config.votes, config.bugs.highest_count) = (true, true, true);
+    }),
 ];

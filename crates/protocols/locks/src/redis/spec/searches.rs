@@ -89,3 +89,25 @@ pub const RESTARTS_AT_ONCE: SearchPlan = SearchPlan {
 
 /// Each client gets one of two masters. This needs no fault.
 pub const COUNTS_HALF: SearchPlan = SearchPlan { servers: 3, ..CHECK_THEN_SET };
+
+/// c1's work takes longer than its keys live, and its renewals can be late.
+pub const FIRST_YES_EXTENDS: SearchPlan = SearchPlan {
+    servers: 4,
+    options: &[("ttl", 3), ("margin", 0), ("work", 4), ("watchdog", 1)],
+    start: "invoke c1 increment; drop c1>n3 Set#1; settle",
+    requests: &["c2 increment"],
+    budget: Budget::NONE.with(Fault::Fire, 3),
+    timing: Timing::Bounded(Bounds { drift: None, delay: None, pause: None }),
+    ..IGNORES_ELAPSED
+};
+
+/// n3 has missed c1's first lock, and n2 its second one, whose key then expires on n3.
+pub const HIGHEST_COUNT: SearchPlan = SearchPlan {
+    servers: 4,
+    options: &[("voted-tokens", 1)],
+    start: "invoke c1 increment; drop c1>n3 Set#1; settle; fire c1 work; fire c1 use; settle
+            invoke c1 increment; drop c1>n2 Set#2; settle; fire c1 work; fire n3 expire lock",
+    requests: &["c2 increment"],
+    budget: Budget::NONE.with(Fault::Fire, 3),
+    ..WITHIN_FAULT_MODEL
+};

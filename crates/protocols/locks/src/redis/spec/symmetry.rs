@@ -2,7 +2,7 @@
 
 use quorum_kernel::{NodeId, Renaming, Symmetry};
 
-use crate::redis::{Config, Deployment, Lock, Phase, Scheme, State, Trying};
+use crate::redis::{Config, Deployment, Lock, Phase, Scheme, State};
 
 /// Redlock's masters are interchangeable: a client asks all of them and only counts their answers. That's no longer
 /// true if a node can crash in the middle of a step, because it sends in the order of their numbers. A master and its
@@ -30,10 +30,18 @@ fn masters(config: &Config) -> Vec<Vec<NodeId>> {
 
 fn state(state: &State, renaming: &Renaming) -> State {
     let State::Client(client) = state else { return state.clone() };
-    let Phase::Trying(trying) = &client.phase else { return state.clone() };
     let renamed = |nodes: &std::collections::BTreeSet<NodeId>| nodes.iter().map(|id| renaming.of(*id)).collect();
-    let (granted, refused) = (renamed(&trying.granted), renamed(&trying.refused));
+    let renamed_bits = |bits: u16| {
+        let numbers = (1..16).filter(|number| bits & (1 << number) != 0);
+        numbers.map(|number| 1 << renaming.of(NodeId::server(number)).number()).sum()
+    };
     let mut client = client.clone();
-    client.phase = Phase::Trying(Trying { granted, refused, ..*trying });
+    match &mut client.phase {
+        Phase::Trying(trying) => {
+            (trying.granted, trying.refused) = (renamed(&trying.granted), renamed(&trying.refused))
+        }
+        Phase::Holding(holding) => holding.answers = holding.answers.map(renamed_bits),
+        Phase::Idle | Phase::Waiting => {}
+    }
     State::Client(client)
 }

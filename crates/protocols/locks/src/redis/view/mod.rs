@@ -4,6 +4,7 @@ mod picture;
 mod play;
 pub mod predicate;
 mod rules;
+mod seats;
 mod table;
 
 use core::ops::RangeInclusive;
@@ -28,11 +29,14 @@ impl<K: Deployment> LabProtocol for Lock<K> {
     const ID: &'static str = K::ID;
     const MUTANTS: &'static [Mutant<Config>] = K::MUTANTS;
     const SETTINGS: &'static [Setting] = K::SETTINGS;
-    const CASES: &'static [quorum_kernel::CaseTable] = super::cases::TABLES;
+    const CASES: &'static [quorum_kernel::CaseTable] = match K::SCHEME {
+        Scheme::Single => super::cases::TABLES,
+        Scheme::Majority => super::cases::MAJORITY_TABLES,
+    };
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = match K::SCHEME {
         // This work only fits if renewals succeed. Without fencing, exclusion depends on them too.
         Scheme::Single => &[&[("renews", 2), ("work", 400)], &[("renews", 2), ("work", 400), ("fencing", 0)]],
-        Scheme::Majority => &[],
+        Scheme::Majority => &[&[("watchdog", 1), ("work", 400)], &[("voted-tokens", 1)]],
     };
     const NAMED: &'static [(&'static str, &'static [&'static str])] = match K::SCHEME {
         Scheme::Single => {

@@ -6,9 +6,7 @@ use quorum_kernel::{
     text,
 };
 
-use crate::redis::{
-    Client, Deployment, Key, Lock, Message, Note, Pass, Redis, Role, State, Store, Timer, Token, Value,
-};
+use crate::redis::{Client, Deployment, Key, Lock, Message, Note, Pass, Redis, Role, State, Store, Timer, Token};
 
 pub const fn picture<K: Deployment>() -> PictureInfo<Lock<K>> {
     PictureInfo { draw, cargo }
@@ -36,11 +34,6 @@ pub fn redis<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> Option<&Red
 /// A Redis server's keys. Those of a server that's down are on its disk, if it saves them.
 pub fn store<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> &Store {
     redis(world, node).map_or(&world.node(node).disk.redis.store, |redis| &redis.store)
-}
-
-/// The last fencing token that a Redis server has given out, or 0.
-pub fn last_token(store: &Store) -> u32 {
-    if let Some(Value::Number(number)) = store.get(Key::Fence).map(|entry| entry.value) { number } else { 0 }
 }
 
 /// The clients that believe that they hold the lock.
@@ -113,7 +106,7 @@ fn draw<K: Deployment>(source: &PictureSource<'_, Lock<K>>) -> Picture {
             Some(State::Resource) => Some(text!("locks-picture-counter", value = node.disk.resource.value)),
             Some(State::Redis(redis)) if redis.role == Role::Resting => Some(text!("locks-silent")),
             Some(State::Redis(redis)) if redis.role == Role::Replica => Some(text!("locks-replica")),
-            Some(State::Redis(redis)) if let fence @ 1.. = last_token(&redis.store) => {
+            Some(State::Redis(redis)) if let fence @ 1.. = redis.store.last_token() => {
                 Some(text!("locks-picture-last-token", fence))
             }
             _ => None,

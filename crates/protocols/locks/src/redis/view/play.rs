@@ -8,14 +8,14 @@ use quorum_board::{
 use quorum_kernel::{Bounds, NodeId, Text, Timing, TraceEvent, World, text};
 
 use super::{
-    picture,
-    table::{self, KEY, LIKE},
+    picture, seats,
+    table::{self, KEY},
 };
 use crate::redis::{
-    Message, Note, Outcome, Pass, Phase, RedisLock, Reply, Request, Set, Snapshot, Stage, Timer, Token,
+    Deployment, Lock, Message, Note, Outcome, Pass, Phase, Reply, Request, Scheme, Set, Snapshot, Stage, Timer, Token,
 };
 
-impl Playable for RedisLock {
+impl<K: Deployment> Playable for Lock<K> {
     const LETTERS: &'static [&'static str] =
         &["look", "set", "answer", "expire", "renew", "renewed", "delete", "copy", "read", "value", "write", "written"];
     const IGNORES_WAITING_LETTERS: bool = true;
@@ -23,7 +23,8 @@ impl Playable for RedisLock {
     const PERSON_TIMES_OUT: &'static str = "locks-board-did-write";
 
     fn timing(_: &Self::Config) -> Timing {
-        Timing::Bounded(Bounds::default())
+        // Only Redlock's clocks can jump.
+        Timing::Bounded(Bounds { drift: (K::SCHEME == Scheme::Majority).then_some(0), ..Bounds::default() })
     }
 
     fn letter(message: &Message) -> &'static str {
@@ -71,14 +72,16 @@ impl Playable for RedisLock {
     }
 
     fn request_words(_: &Request, _: Option<NodeId>) -> Text {
-        text!("locks-board-like")
+        text!(if K::SCHEME == Scheme::Majority { "redlock-board-buy" } else { "locks-board-like" })
     }
 
     fn wording(world: &World<Self>, _: NodeId, message: &Message) -> Wording {
         let (words, fence, thing) = match message {
             Message::Get { .. } => (text!("locks-board-look"), 0, None),
             Message::Set(Set { nx: true, token, .. }) if let Some(id) = table::id(world, *token) => {
-                (text!("locks-board-set-id", id), 0, Some(KEY))
+                let config = world.config();
+                let is_voted = K::SCHEME == Scheme::Majority && config.votes && !config.bugs.highest_count;
+                (text!("locks-board-set-id", id), if is_voted { token.number } else { 0 }, Some(KEY))
             }
             Message::Set(Set { nx: true, .. }) => (text!("locks-board-set-if-free"), 0, Some(KEY)),
             Message::Set(_) => (text!("locks-board-set"), 0, Some(KEY)),
@@ -96,12 +99,14 @@ impl Playable for RedisLock {
             }
             Message::Delete { .. } => (text!("locks-board-delete"), 0, None),
             Message::Replicate(snapshot) => {
-                (text!("locks-board-copy"), picture::last_token(&snapshot.store), snapshot.store.owner().map(|_| KEY))
+                (text!("locks-board-copy"), snapshot.store.last_token(), snapshot.store.owner().map(|_| KEY))
             }
             Message::Read(pass) => (text!("locks-board-read"), pass.fence, None),
             Message::Value { value: Some(value), .. } => (text!("locks-board-value", value), 0, None),
-            Message::Write { pass, value } => (text!("locks-board-write", value), pass.fence, Some(LIKE)),
-            Message::Written { accepted: true, .. } => (text!("locks-board-written"), 0, Some(LIKE)),
+            Message::Write { pass, value } => {
+                (text!("locks-board-write", value), pass.fence, Some(table::counted::<K>()))
+            }
+            Message::Written { accepted: true, .. } => (text!("locks-board-written"), 0, Some(table::counted::<K>())),
             Message::Value { .. } | Message::Written { .. } => (text!("locks-board-rejected"), 0, None),
         };
         Wording {
@@ -118,6 +123,11 @@ impl Playable for RedisLock {
 
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {
         let remark = |happened: &TraceEvent<Self>| match happened {
+            _ if K::SCHEME == Scheme::Majority
+                && let Some(remark) = seats::remark(event, happened) =>
+            {
+                Some(remark)
+            }
             TraceEvent::Delivered { to, message: Message::Delete { token, compare: true }, .. } => {
                 kept_key(event, *to, *token)
             }
@@ -132,7 +142,7 @@ impl Playable for RedisLock {
     }
 }
 
-fn is_about_to_write(world: &World<RedisLock>, node: NodeId) -> bool {
+fn is_about_to_write<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> bool {
     world.timers(node).any(|timer| *timer == Timer::Use)
 }
 
@@ -159,7 +169,11 @@ fn command(message: &Message) -> String {
 }
 
 /// What Redis says if it answers without setting the key.
-fn answer(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, outcome: Outcome) -> Option<Remark> {
+fn answer<K: Deployment>(
+    Event { before, after, .. }: &Event<'_, Lock<K>>,
+    node: NodeId,
+    outcome: Outcome,
+) -> Option<Remark> {
     let owner = picture::redis(before, node)?.store.owner();
     Some(match outcome {
         Outcome::Free => Remark::says(node, "take", text!("locks-board-says-free")),
@@ -169,12 +183,16 @@ fn answer(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, outc
             let rule = if after.config().bugs.reads_back { "take" } else { "release" };
             Remark::says(node, rule, text!("locks-board-says-still-yours", person = owner?.client))
         }
-        Outcome::Granted { .. } => return None,
+        Outcome::Granted { .. } | Outcome::Outdated { .. } => return None,
     })
 }
 
 /// Why Redis ignores a delete. A waiting client cleans up after each refusal, which isn't worth a remark.
-fn kept_key(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, by: Token) -> Option<Remark> {
+fn kept_key<K: Deployment>(
+    Event { before, after, .. }: &Event<'_, Lock<K>>,
+    node: NodeId,
+    by: Token,
+) -> Option<Remark> {
     let owner = picture::redis(before, node)?.store.owner()?;
     let is_waiting = picture::client(before, by.client).is_some_and(|client| client.phase == Phase::Waiting);
     if owner == by || picture::redis(after, node)?.store.owner().is_none() {
@@ -183,7 +201,11 @@ fn kept_key(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, by
     (!is_waiting).then(|| Remark::refuses(node, "release", text!("locks-board-says-other-id", person = by.client)))
 }
 
-fn server_comment(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId, note: &Note) -> Option<Remark> {
+fn server_comment<K: Deployment>(
+    Event { before, after, .. }: &Event<'_, Lock<K>>,
+    node: NodeId,
+    note: &Note,
+) -> Option<Remark> {
     let config = after.config();
     let resource = before.node(node).disk.resource;
     let (rule, words) = match note {
@@ -224,8 +246,12 @@ fn server_comment(Event { before, after, .. }: &Event<'_, RedisLock>, node: Node
     Some(Remark::says(node, rule, words))
 }
 
-fn client_comment(Event { after, happened, .. }: &Event<'_, RedisLock>, node: NodeId, note: &Note) -> Option<Remark> {
-    let is_grant = |event: &TraceEvent<RedisLock>| {
+fn client_comment<K: Deployment>(
+    Event { after, happened, .. }: &Event<'_, Lock<K>>,
+    node: NodeId,
+    note: &Note,
+) -> Option<Remark> {
+    let is_grant = |event: &TraceEvent<Lock<K>>| {
         matches!(event, TraceEvent::Delivered { message: Message::Answer { outcome: Outcome::Granted { .. }, .. }, .. })
     };
     Some(match note {
@@ -245,14 +271,14 @@ fn client_comment(Event { after, happened, .. }: &Event<'_, RedisLock>, node: No
 }
 
 /// What a client says when it has just checked its clock.
-fn clock_check(Event { before, after, .. }: &Event<'_, RedisLock>, node: NodeId) -> Option<Remark> {
+fn clock_check<K: Deployment>(Event { before, after, .. }: &Event<'_, Lock<K>>, node: NodeId) -> Option<Remark> {
     let stage = |world| Some(picture::client(world, node)?.holding()?.stage);
     let (Stage::Working(_), Stage::Checked(_)) = (stage(before)?, stage(after)?) else { return None };
     Some(Remark::says(node, "clock", text!("locks-board-says-in-time", seconds = table::own_lease(after, node)?.left)))
 }
 
-fn restart(Event { after, .. }: &Event<'_, RedisLock>, node: NodeId) -> Option<Remark> {
-    let fence = picture::last_token(&picture::redis(after, node)?.store);
+fn restart<K: Deployment>(Event { after, .. }: &Event<'_, Lock<K>>, node: NodeId) -> Option<Remark> {
+    let fence = picture::redis(after, node)?.store.last_token();
     let words = if fence > 0 { text!("locks-board-says-remembers", fence) } else { text!("locks-board-says-forgets") };
     Some(Remark::says(node, "save", words))
 }

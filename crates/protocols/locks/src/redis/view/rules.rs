@@ -19,11 +19,12 @@ pub const SINGLE: &[Rule] = &[
 
 pub const MAJORITY: &[Rule] = &[
     Rule::new("ask", &[]),
-    Rule::new("grant", &["check-then-set"]),
+    Rule::new("grant", &["check-then-set", "highest-count"]),
     Rule::new("hold", &["ignores-elapsed", "counts-half"]),
     Rule::new("retry", &[]),
     Rule::new("work", &[]),
     Rule::new("fence", &[]),
+    Rule::new("renew", &["first-yes-extends"]),
     Rule::new("release", &["deletes-anyones"]),
     Rule::new("expire", &["no-expiry"]),
     Rule::new("restart", &["restarts-at-once"]),

@@ -4,17 +4,25 @@
 use quorum_board::table::{Column, Exhibit, Lease, Mood, Person, Table, Token};
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
-use super::picture::{self, client, last_token, redis};
-use crate::redis::{self, Holding, Key, Note, Phase, RedisLock, Reply, Role, Stage, Timer};
+use super::{
+    picture::{self, client, redis},
+    seats,
+};
+use crate::redis::{self, Deployment, Holding, Key, Lock, Note, Phase, Reply, Role, Scheme, Stage, Timer};
 
 /// The things that a lesson can give a picture and a name.
 pub const KEY: &str = "key";
-pub const LIKE: &str = "like";
+const LIKE: &str = "like";
 
 /// What has gone wrong, and for whom.
-struct Damage {
-    alarm: Text,
-    victims: Vec<NodeId>,
+pub struct Damage {
+    pub alarm: Text,
+    pub victims: Vec<NodeId>,
+}
+
+/// The thing that the resource counts.
+pub fn counted<K: Deployment>() -> &'static str {
+    if K::SCHEME == Scheme::Majority { seats::SEAT } else { LIKE }
 }
 
 /// A fencing token as the number on a letter or a key. Without fencing, there's none.
@@ -23,46 +31,65 @@ pub fn era(fence: u32) -> Option<u32> {
 }
 
 /// The ID in a key, once Redis compares those: “Ada2” for her second attempt.
-pub fn id(world: &World<RedisLock>, redis::Token { client, boot, number }: redis::Token) -> Option<Text> {
+pub fn id<K: Deployment>(world: &World<Lock<K>>, redis::Token { client, boot, number }: redis::Token) -> Option<Text> {
     let attempt = if boot > 1 { format!("{boot}.{number}") } else { number.to_string() };
     (!world.config().bugs.deletes_anyones).then(|| text!("locks-board-id", person = client, attempt))
 }
 
 /// The time that a client thinks its lock has left. There's nothing to show while keys never expire.
-pub fn own_lease(world: &World<RedisLock>, node: NodeId) -> Option<Lease> {
+pub fn own_lease<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> Option<Lease> {
     let config = world.config();
     let left = world.ticks_left(node, &Timer::Valid).filter(|_| !config.bugs.no_expiry)?;
     Some(Lease { left, of: config.ttl })
 }
 
-pub fn draw(world: &World<RedisLock>, past: &[TraceEvent<RedisLock>]) -> Table {
+pub fn draw<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>]) -> Table {
     let config = world.config();
-    let damage = lost_like(past).or_else(|| deleted_key(past)).or_else(|| two_holders(world, past));
-    let mut people: Vec<_> = config.members.client_ids().map(|node| person(world, node)).collect();
+    let people = config.members.client_ids().map(|node| person(world, node));
+    let (damage, mut people): (_, Vec<_>) = match K::SCHEME {
+        Scheme::Single => (damage(world, past), people.collect()),
+        Scheme::Majority => (seats::damage(world, past), people.map(|it| seats::buyer(world, past, it)).collect()),
+    };
     for person in &mut people {
         if damage.as_ref().is_some_and(|damage| damage.victims.contains(&person.node)) {
             person.mood = Mood::Hurt;
         }
     }
-    let columns = config.stores().map(|node| lock_server(world, node)).chain([likes(world, past)]).collect();
+    let mut columns: Vec<_> =
+        config.stores().map(|node| lock_server(world, node)).chain([likes(world, past)]).collect();
+    if K::SCHEME == Scheme::Majority {
+        for column in &mut columns {
+            column.status = seats::status(world, column.node).or(column.status.take());
+        }
+    }
     Table::new(people, columns, damage.map(|damage| damage.alarm))
 }
 
-fn notes(past: &[TraceEvent<RedisLock>]) -> impl Iterator<Item = &Note> {
+pub fn notes<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> impl Iterator<Item = &Note> {
     past.iter().filter_map(|event| if let TraceEvent::Noted { note, .. } = event { Some(note) } else { None })
 }
 
 /// The accepted writes, each with its client.
-fn writes(past: &[TraceEvent<RedisLock>]) -> impl Iterator<Item = (NodeId, u32)> {
+pub fn writes<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> impl Iterator<Item = (NodeId, u32)> {
     notes(past).filter_map(picture::write)
 }
 
-fn lost_like(past: &[TraceEvent<RedisLock>]) -> Option<Damage> {
-    let victim = writes(past).enumerate().find_map(|(at, (_, value))| picture::victim(writes(past).take(at), value))?;
-    Some(Damage { alarm: text!("locks-board-alarm-lost", person = victim), victims: vec![victim] })
+/// The first client whose write was overwritten, and the value that did that.
+pub fn lost_write<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> Option<(NodeId, u32)> {
+    writes(past).enumerate().find_map(|(at, (_, value))| Some((picture::victim(writes(past).take(at), value)?, value)))
 }
 
-fn deleted_key(past: &[TraceEvent<RedisLock>]) -> Option<Damage> {
+fn damage<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>]) -> Option<Damage> {
+    if let Some((victim, _)) = lost_write(past) {
+        return Some(Damage { alarm: text!("locks-board-alarm-lost", person = victim), victims: vec![victim] });
+    }
+    // Without tokens, or once Redis has lost its keys, two holders are only a step on the way to a lost like.
+    let config = world.config();
+    let has_failed_over = notes(past).any(|note| matches!(note, Note::Promoted { .. }));
+    deleted_key(past).or_else(|| two_holders(world).filter(|_| config.fencing && config.persist && !has_failed_over))
+}
+
+fn deleted_key<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> Option<Damage> {
     notes(past).find_map(|note| match note {
         Note::Unlocked { held, by } if held != by => {
             Some(Damage { alarm: text!("locks-board-alarm-deleted", person = held.client), victims: vec![held.client] })
@@ -71,18 +98,14 @@ fn deleted_key(past: &[TraceEvent<RedisLock>]) -> Option<Damage> {
     })
 }
 
-/// Two holders whose own clocks agree with them. Without tokens, or once Redis has lost its keys, that's only a step on
-/// the way to a lost like, so it raises no alarm yet.
-fn two_holders(world: &World<RedisLock>, past: &[TraceEvent<RedisLock>]) -> Option<Damage> {
-    let config = world.config();
-    let has_failed_over = notes(past).any(|note| matches!(note, Note::Promoted { .. }));
+/// Two holders whose own clocks agree with them.
+pub fn two_holders<K: Deployment>(world: &World<Lock<K>>) -> Option<Damage> {
     let has_time = |node: &NodeId| world.ticks_left(*node, &Timer::Valid).is_some_and(|left| left > 0);
     let victims: Vec<_> = picture::holders(world).map(|(node, _)| node).filter(has_time).collect();
-    (victims.len() > 1 && config.fencing && config.persist && !has_failed_over)
-        .then(|| Damage { alarm: text!("locks-board-alarm-holders"), victims })
+    (victims.len() > 1).then(|| Damage { alarm: text!("locks-board-alarm-holders"), victims })
 }
 
-fn lock_server(world: &World<RedisLock>, node: NodeId) -> Column {
+fn lock_server<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> Column {
     let config = world.config();
     let store = picture::store(world, node);
     // A key on a replica or on disk has no timer yet. It will get its whole time to live.
@@ -91,8 +114,8 @@ fn lock_server(world: &World<RedisLock>, node: NodeId) -> Column {
         Lease { left, of }
     });
     let mut exhibits = vec![Exhibit::Key { holder: store.owner().map(|token| token.client), lease }];
-    if config.fencing && !config.bugs.clients_count {
-        exhibits.push(Exhibit::Era { caption: text!("locks-board-last-token"), number: last_token(store) });
+    if config.has_fencing_tokens() && !config.bugs.clients_count {
+        exhibits.push(Exhibit::Era { caption: text!("locks-board-last-token"), number: store.last_token() });
     }
     let role = redis(world, node).map(|redis| redis.role);
     let status = match role {
@@ -105,18 +128,18 @@ fn lock_server(world: &World<RedisLock>, node: NodeId) -> Column {
     Column { is_leader: config.has_replica() && role == Some(Role::Master), status, exhibits, ..Column::of(node) }
 }
 
-fn likes(world: &World<RedisLock>, past: &[TraceEvent<RedisLock>]) -> Column {
+fn likes<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>]) -> Column {
     let node = world.config().resource();
     let resource = world.node(node).disk.resource;
     let due = writes(past).map(|_| 1).sum();
-    let mut exhibits = vec![Exhibit::Score { thing: LIKE.to_owned(), count: resource.value, due }];
-    if world.config().fencing {
+    let mut exhibits = vec![Exhibit::Score { thing: counted::<K>().to_owned(), count: resource.value, due }];
+    if world.config().has_fencing_tokens() {
         exhibits.push(Exhibit::Era { caption: text!("locks-board-highest-token"), number: resource.highest });
     }
     Column { exhibits, ..Column::of(node) }
 }
 
-fn person(world: &World<RedisLock>, node: NodeId) -> Person {
+fn person<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> Person {
     let without_key = |status, mood| Person::new(node, status, mood);
     let Some(client) = client(world, node) else { return without_key(text!("locks-board-is-off"), Mood::Calm) };
     match (&client.phase, client.last) {
@@ -133,7 +156,7 @@ fn person(world: &World<RedisLock>, node: NodeId) -> Person {
     }
 }
 
-fn holder(world: &World<RedisLock>, node: NodeId, Holding { pass, stage, .. }: &Holding) -> Person {
+fn holder<K: Deployment>(world: &World<Lock<K>>, node: NodeId, Holding { pass, stage, .. }: &Holding) -> Person {
     let status = match stage {
         Stage::Reading => text!("locks-board-is-reading"),
         Stage::Working(value) => text!("locks-board-is-working", value),
