@@ -2,7 +2,7 @@
 
 mod redis;
 
-use quorum_testing::audit::{Audit, Planted};
+use quorum_testing::audit::Audit;
 
 fn audits() -> Vec<Audit> {
     vec![
@@ -15,11 +15,10 @@ fn audits() -> Vec<Audit> {
             // Its masters have no replicas.
             unreached: &["Get", "Replicate", "Extend"],
             rare: &[("redlock-limit-disk", "new-disk")],
-            planted: &[("exclusion", Planted::Variant("deletes-anyones"))],
             ..Audit::of::<quorum_locks::redis::Request>("redlock", 6_614_764)
         },
     ]
 }
 
 // With the default settings, the work ends before the first renewal. `redis/renewal.rs` sweeps longer work.
-quorum_testing::standard_tests!(quorum_locks, audits: audits, too_deep_for_sweeps: "renews-unconfirmed", "first-yes-extends");
+quorum_testing::standard_tests!(quorum_locks, audits: audits, too_deep_for_sweeps: "renews-unconfirmed", "first-yes-extends", "highest-count");

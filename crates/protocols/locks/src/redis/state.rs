@@ -95,12 +95,8 @@ pub struct Holding {
     #[serde(skip_serializing_if = "is_zero")]
     pub renewals: u32,
     /// In Redlock: the servers that have refused that renewal, and those that have accepted it, with a bit for each.
-    #[serde(skip_serializing_if = "is_unanswered")]
+    #[serde(skip)]
     pub answers: [u16; 2],
-}
-
-fn is_unanswered(answers: &[u16; 2]) -> bool {
-    *answers == [0; 2]
 }
 
 /// A field that only one setting uses must not change the digests of other runs.
@@ -111,7 +107,7 @@ impl Hash for Holding {
         if *renewals > 0 {
             renewals.hash(hasher);
         }
-        if !is_unanswered(answers) {
+        if *answers != [0; 2] {
             answers.hash(hasher);
         }
     }

@@ -90,14 +90,12 @@ pub const RESTARTS_AT_ONCE: SearchPlan = SearchPlan {
 /// Each client gets one of two masters. This needs no fault.
 pub const COUNTS_HALF: SearchPlan = SearchPlan { servers: 3, ..CHECK_THEN_SET };
 
-/// c1's work takes longer than its keys live, and its renewals can be late.
+/// c1's work takes longer than its keys live, and its renewals can be lost.
 pub const FIRST_YES_EXTENDS: SearchPlan = SearchPlan {
     servers: 4,
-    options: &[("ttl", 3), ("margin", 0), ("work", 4), ("watchdog", 1)],
-    start: "invoke c1 increment; drop c1>n3 Set#1; settle",
-    requests: &["c2 increment"],
-    budget: Budget::NONE.with(Fault::Fire, 3),
-    timing: Timing::Bounded(Bounds { drift: None, delay: None, pause: None }),
+    options: &[("ttl", 2), ("margin", 0), ("work", 4), ("watchdog", 1)],
+    budget: Budget::NONE.with(Fault::Fire, 2).with(Fault::Drop, 3),
+    timing: Timing::Bounded(Bounds { drift: None, delay: Some(0), pause: None }),
     ..IGNORES_ELAPSED
 };
 

@@ -6,7 +6,9 @@ use quorum_kernel::{
     text,
 };
 
-use crate::redis::{Client, Deployment, Key, Lock, Message, Note, Pass, Redis, Role, State, Store, Timer, Token};
+use crate::redis::{
+    Client, Deployment, Key, Lock, Message, Note, Pass, Redis, Role, State, Store, Timer, Token, spec::explain::holders,
+};
 
 pub const fn picture<K: Deployment>() -> PictureInfo<Lock<K>> {
     PictureInfo { draw, cargo }
@@ -34,11 +36,6 @@ pub fn redis<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> Option<&Red
 /// A Redis server's keys. Those of a server that's down are on its disk, if it saves them.
 pub fn store<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> &Store {
     redis(world, node).map_or(&world.node(node).disk.redis.store, |redis| &redis.store)
-}
-
-/// The clients that believe that they hold the lock.
-pub fn holders<K: Deployment>(world: &World<Lock<K>>) -> impl Iterator<Item = (NodeId, Pass)> {
-    world.members().client_ids().filter_map(|node| Some((node, client(world, node)?.holding()?.pass)))
 }
 
 /// The write that a note reports, with its client and the counter's new value.
@@ -93,11 +90,11 @@ fn draw<K: Deployment>(source: &PictureSource<'_, Lock<K>>) -> Picture {
     let row = |node: NodeRef<'_, Lock<K>>| {
         let (mut spans, since) = past(source, node.id);
         let timer = |wanted: Timer| source.timers.iter().find(|(id, timer, ..)| (*id, **timer) == (node.id, wanted));
-        if let Some((_, pass)) = holders(world).find(|(holder, _)| *holder == node.id) {
+        if let Some(holding) = client(world, node.id).and_then(Client::holding) {
             // A paused client doesn't notice that its time is up.
             let limit = timer(Timer::Valid).filter(|_| !world.config().bugs.no_expiry);
             let until = limit.map_or(now + after, |(.., due)| now.max(*due));
-            spans.push((since.unwrap_or(now), until, belief(pass).wrong_if(holders(world).count() > 1)));
+            spans.push((since.unwrap_or(now), until, belief(holding.pass).wrong_if(holders(world).count() > 1)));
         } else if let Some(owner) = redis(world, node.id).and_then(|redis| redis.store.owner()) {
             let (set, due) = timer(Timer::Expire(Key::Lock)).map_or((0, now + after), |(.., set, due)| (*set, *due));
             spans.push((since.unwrap_or(set), due, key(owner)));

@@ -76,6 +76,7 @@ impl<K: Deployment> Playable for Lock<K> {
     }
 
     fn wording(world: &World<Self>, _: NodeId, message: &Message) -> Wording {
+        let counted = table::counted::<K>();
         let (words, fence, thing) = match message {
             Message::Get { .. } => (text!("locks-board-look"), 0, None),
             Message::Set(Set { nx: true, token, .. }) if let Some(id) = table::id(world, *token) => {
@@ -103,10 +104,8 @@ impl<K: Deployment> Playable for Lock<K> {
             }
             Message::Read(pass) => (text!("locks-board-read"), pass.fence, None),
             Message::Value { value: Some(value), .. } => (text!("locks-board-value", value), 0, None),
-            Message::Write { pass, value } => {
-                (text!("locks-board-write", value), pass.fence, Some(table::counted::<K>()))
-            }
-            Message::Written { accepted: true, .. } => (text!("locks-board-written"), 0, Some(table::counted::<K>())),
+            Message::Write { pass, value } => (text!("locks-board-write", value), pass.fence, Some(counted)),
+            Message::Written { accepted: true, .. } => (text!("locks-board-written"), 0, Some(counted)),
             Message::Value { .. } | Message::Written { .. } => (text!("locks-board-rejected"), 0, None),
         };
         Wording {
@@ -123,11 +122,6 @@ impl<K: Deployment> Playable for Lock<K> {
 
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {
         let remark = |happened: &TraceEvent<Self>| match happened {
-            _ if K::SCHEME == Scheme::Majority
-                && let Some(remark) = seats::remark(event, happened) =>
-            {
-                Some(remark)
-            }
             TraceEvent::Delivered { to, message: Message::Delete { token, compare: true }, .. } => {
                 kept_key(event, *to, *token)
             }
@@ -137,8 +131,9 @@ impl<K: Deployment> Playable for Lock<K> {
             TraceEvent::Booted(node) => restart(event, *node),
             _ => None,
         };
+        let own = |happened| if K::SCHEME == Scheme::Majority { seats::remark(event, happened) } else { None };
         let checks = event.after.members().client_ids().filter_map(|client| clock_check(event, client));
-        event.happened.iter().filter_map(remark).chain(checks).collect()
+        event.happened.iter().filter_map(|happened| own(happened).or_else(|| remark(happened))).chain(checks).collect()
     }
 }
 
@@ -169,18 +164,14 @@ fn command(message: &Message) -> String {
 }
 
 /// What Redis says if it answers without setting the key.
-fn answer<K: Deployment>(
-    Event { before, after, .. }: &Event<'_, Lock<K>>,
-    node: NodeId,
-    outcome: Outcome,
-) -> Option<Remark> {
-    let owner = picture::redis(before, node)?.store.owner();
+fn answer<K: Deployment>(event: &Event<'_, Lock<K>>, node: NodeId, outcome: Outcome) -> Option<Remark> {
+    let owner = picture::redis(event.before, node)?.store.owner();
     Some(match outcome {
         Outcome::Free => Remark::says(node, "take", text!("locks-board-says-free")),
         Outcome::Taken => Remark::refuses(node, "take", text!("locks-board-says-taken", person = owner?.client)),
         Outcome::ReadOnly => Remark::refuses(node, "take", text!("locks-board-says-replica")),
-        Outcome::Granted { .. } if owner == picture::redis(after, node)?.store.owner() => {
-            let rule = if after.config().bugs.reads_back { "take" } else { "release" };
+        Outcome::Granted { .. } if owner == picture::redis(event.after, node)?.store.owner() => {
+            let rule = if event.after.config().bugs.reads_back { "take" } else { "release" };
             Remark::says(node, rule, text!("locks-board-says-still-yours", person = owner?.client))
         }
         Outcome::Granted { .. } | Outcome::Outdated { .. } => return None,
@@ -188,24 +179,17 @@ fn answer<K: Deployment>(
 }
 
 /// Why Redis ignores a delete. A waiting client cleans up after each refusal, which isn't worth a remark.
-fn kept_key<K: Deployment>(
-    Event { before, after, .. }: &Event<'_, Lock<K>>,
-    node: NodeId,
-    by: Token,
-) -> Option<Remark> {
-    let owner = picture::redis(before, node)?.store.owner()?;
-    let is_waiting = picture::client(before, by.client).is_some_and(|client| client.phase == Phase::Waiting);
-    if owner == by || picture::redis(after, node)?.store.owner().is_none() {
+fn kept_key<K: Deployment>(event: &Event<'_, Lock<K>>, node: NodeId, by: Token) -> Option<Remark> {
+    let owner = picture::redis(event.before, node)?.store.owner()?;
+    let is_waiting = picture::client(event.before, by.client).is_some_and(|client| client.phase == Phase::Waiting);
+    if owner == by || picture::redis(event.after, node)?.store.owner().is_none() {
         return None;
     }
     (!is_waiting).then(|| Remark::refuses(node, "release", text!("locks-board-says-other-id", person = by.client)))
 }
 
-fn server_comment<K: Deployment>(
-    Event { before, after, .. }: &Event<'_, Lock<K>>,
-    node: NodeId,
-    note: &Note,
-) -> Option<Remark> {
+fn server_comment<K: Deployment>(event: &Event<'_, Lock<K>>, node: NodeId, note: &Note) -> Option<Remark> {
+    let Event { before, after, .. } = event;
     let config = after.config();
     let resource = before.node(node).disk.resource;
     let (rule, words) = match note {
@@ -246,22 +230,18 @@ fn server_comment<K: Deployment>(
     Some(Remark::says(node, rule, words))
 }
 
-fn client_comment<K: Deployment>(
-    Event { after, happened, .. }: &Event<'_, Lock<K>>,
-    node: NodeId,
-    note: &Note,
-) -> Option<Remark> {
+fn client_comment<K: Deployment>(event: &Event<'_, Lock<K>>, node: NodeId, note: &Note) -> Option<Remark> {
     let is_grant = |event: &TraceEvent<Lock<K>>| {
         matches!(event, TraceEvent::Delivered { message: Message::Answer { outcome: Outcome::Granted { .. }, .. }, .. })
     };
     Some(match note {
         Note::Acquired(_) => {
             // The time is only news if the answer was late, or if the client doesn't count that.
-            let is_news = |lease: &Lease| lease.left < lease.of || after.config().bugs.ignores_elapsed;
-            let seconds = table::own_lease(after, node).filter(is_news)?.left;
+            let is_news = |lease: &Lease| lease.left < lease.of || event.after.config().bugs.ignores_elapsed;
+            let seconds = table::own_lease(event.after, node).filter(is_news)?.left;
             Remark::says(node, "clock", text!("locks-board-says-mine", seconds))
         }
-        Note::Failed { .. } if happened.iter().any(is_grant) => {
+        Note::Failed { .. } if event.happened.iter().any(is_grant) => {
             Remark::refuses(node, "clock", text!("locks-board-says-late-grant"))
         }
         Note::Ended { reply: Reply::TooLate, .. } => Remark::refuses(node, "clock", text!("locks-board-says-too-late")),

@@ -2,7 +2,7 @@
 
 use quorum_board::{
     Event,
-    table::{Person, Remark, Token},
+    table::{Column, Person, Remark, Token},
 };
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
@@ -22,7 +22,7 @@ pub fn damage<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>
         return Some(Damage { alarm: text!("redlock-board-alarm-twice", seat), victims });
     }
     let mut newest = None;
-    for note in table::notes(past) {
+    for (_, note) in quorum_common::property::notes(past) {
         match note {
             Note::Acquired(pass) => newest = Some(pass),
             Note::Rejected(pass) if newest == Some(pass) => {
@@ -70,11 +70,12 @@ fn cost<K: Deployment>(past: &[TraceEvent<Lock<K>>], client: NodeId) -> Text {
     text!("redlock-board-cost", rounds, writes)
 }
 
-/// How long a server stays silent, or who has read last if that decides who can write.
-pub fn status<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> Option<Text> {
+/// Adds how long a server stays silent, or who has read last if that decides who can write.
+pub fn server<K: Deployment>(world: &World<Lock<K>>, column: Column) -> Column {
+    let node = column.node;
     let silent = world.ticks_left(node, &Timer::Rejoin).map(|seconds| text!("redlock-board-is-silent", seconds));
     let reader = world.node(node).disk.resource.claimed.and_then(|token| table::id(world, token));
-    silent.or(reader.map(|id| text!("redlock-board-last-reader", id)))
+    Column { status: silent.or(reader.map(|id| text!("redlock-board-last-reader", id))).or(column.status), ..column }
 }
 
 /// What a node says about an event, if that's not what it would say with one Redis server.

@@ -2,13 +2,16 @@
 //! protects.
 
 use quorum_board::table::{Column, Exhibit, Lease, Mood, Person, Table, Token};
+use quorum_common::property::notes;
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
 use super::{
     picture::{self, client, redis},
     seats,
 };
-use crate::redis::{self, Deployment, Holding, Key, Lock, Note, Phase, Reply, Role, Scheme, Stage, Timer};
+use crate::redis::{
+    self, Deployment, Holding, Key, Lock, Note, Phase, Reply, Role, Scheme, Stage, Timer, spec::explain::holders,
+};
 
 /// The things that a lesson can give a picture and a name.
 pub const KEY: &str = "key";
@@ -55,23 +58,14 @@ pub fn draw<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>])
             person.mood = Mood::Hurt;
         }
     }
-    let mut columns: Vec<_> =
-        config.stores().map(|node| lock_server(world, node)).chain([likes(world, past)]).collect();
-    if K::SCHEME == Scheme::Majority {
-        for column in &mut columns {
-            column.status = seats::status(world, column.node).or(column.status.take());
-        }
-    }
-    Table::new(people, columns, damage.map(|damage| damage.alarm))
-}
-
-pub fn notes<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> impl Iterator<Item = &Note> {
-    past.iter().filter_map(|event| if let TraceEvent::Noted { note, .. } = event { Some(note) } else { None })
+    let columns = config.stores().map(|node| lock_server(world, node)).chain([likes(world, past)]);
+    let columns = columns.map(|it| if K::SCHEME == Scheme::Majority { seats::server(world, it) } else { it });
+    Table::new(people, columns.collect(), damage.map(|damage| damage.alarm))
 }
 
 /// The accepted writes, each with its client.
 pub fn writes<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> impl Iterator<Item = (NodeId, u32)> {
-    notes(past).filter_map(picture::write)
+    notes(past).filter_map(|(_, note)| picture::write(note))
 }
 
 /// The first client whose write was overwritten, and the value that did that.
@@ -85,12 +79,12 @@ fn damage<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>]) -
     }
     // Without tokens, or once Redis has lost its keys, two holders are only a step on the way to a lost like.
     let config = world.config();
-    let has_failed_over = notes(past).any(|note| matches!(note, Note::Promoted { .. }));
+    let has_failed_over = notes(past).any(|(_, note)| matches!(note, Note::Promoted { .. }));
     deleted_key(past).or_else(|| two_holders(world).filter(|_| config.fencing && config.persist && !has_failed_over))
 }
 
 fn deleted_key<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> Option<Damage> {
-    notes(past).find_map(|note| match note {
+    notes(past).find_map(|(_, note)| match note {
         Note::Unlocked { held, by } if held != by => {
             Some(Damage { alarm: text!("locks-board-alarm-deleted", person = held.client), victims: vec![held.client] })
         }
@@ -101,7 +95,7 @@ fn deleted_key<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> Option<Damage> {
 /// Two holders whose own clocks agree with them.
 pub fn two_holders<K: Deployment>(world: &World<Lock<K>>) -> Option<Damage> {
     let has_time = |node: &NodeId| world.ticks_left(*node, &Timer::Valid).is_some_and(|left| left > 0);
-    let victims: Vec<_> = picture::holders(world).map(|(node, _)| node).filter(has_time).collect();
+    let victims: Vec<_> = holders(world).filter(has_time).collect();
     (victims.len() > 1).then(|| Damage { alarm: text!("locks-board-alarm-holders"), victims })
 }
 
