@@ -9,7 +9,7 @@ use quorum_kernel::{Bounds, NodeId, Text, Timing, TraceEvent, World, text};
 
 use super::{
     picture, seats,
-    table::{self, KEY},
+    table::{self, KEY, LIKE},
 };
 use crate::redis::{
     Deployment, Lock, Message, Note, Outcome, Pass, Phase, Reply, Request, Scheme, Set, Snapshot, Stage, Timer, Token,
@@ -76,7 +76,7 @@ impl<K: Deployment> Playable for Lock<K> {
     }
 
     fn wording(world: &World<Self>, _: NodeId, message: &Message) -> Wording {
-        let counted = table::counted::<K>();
+        let counted = if K::SCHEME == Scheme::Majority { seats::SEAT } else { LIKE };
         let (words, fence, thing) = match message {
             Message::Get { .. } => (text!("locks-board-look"), 0, None),
             Message::Set(Set { nx: true, token, .. }) if let Some(id) = table::id(world, *token) => {
@@ -117,7 +117,10 @@ impl<K: Deployment> Playable for Lock<K> {
     }
 
     fn table(world: &World<Self>, past: &[TraceEvent<Self>]) -> Table {
-        table::draw(world, past)
+        match K::SCHEME {
+            Scheme::Single => table::draw(world, past, LIKE, table::damage(world, past)),
+            Scheme::Majority => seats::draw(world, past),
+        }
     }
 
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {

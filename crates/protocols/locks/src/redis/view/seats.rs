@@ -2,19 +2,31 @@
 
 use quorum_board::{
     Event,
-    table::{Column, Person, Remark, Token},
+    table::{Column, Person, Remark, Table, Token},
 };
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::{
     picture,
-    table::{self, Damage, KEY},
+    table::{self, Damage, KEY, Past},
 };
 use crate::redis::{Deployment, Lock, Message, Note, Outcome, Phase, Reply, Role, Timer, Write};
 
 pub const SEAT: &str = "seat";
 
-pub fn damage<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>]) -> Option<Damage> {
+pub fn draw<K: Deployment>(world: &World<Lock<K>>, past: &Past<K>) -> Table {
+    let mut table = table::draw(world, past, SEAT, damage(world, past));
+    for Column { node, status, .. } in &mut table.columns {
+        if let Some(seconds) = world.ticks_left(*node, &Timer::Rejoin) {
+            *status = Some(text!("redlock-board-is-silent", seconds));
+        } else if let Some(reader) = world.node(*node).disk.resource.claimed {
+            *status = table::id(world, reader).map(|id| text!("redlock-board-last-reader", id));
+        }
+    }
+    Table { people: table.people.into_iter().map(|person| buyer(world, past, person)).collect(), ..table }
+}
+
+fn damage<K: Deployment>(world: &World<Lock<K>>, past: &Past<K>) -> Option<Damage> {
     let config = world.config();
     if let Some((victim, seat)) = table::lost_write(past) {
         let buyers = table::writes(past).filter(|(_, value)| *value == seat).map(|(client, _)| client);
@@ -37,7 +49,7 @@ pub fn damage<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>
 }
 
 /// Adds the yeses to their current attempt, or their ticket.
-pub fn buyer<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>], person: Person) -> Person {
+fn buyer<K: Deployment>(world: &World<Lock<K>>, past: &Past<K>, person: Person) -> Person {
     let Some(client) = picture::client(world, person.node) else { return person };
     let yes = |event: &TraceEvent<Lock<K>>| match event {
         TraceEvent::Delivered {
@@ -56,7 +68,7 @@ pub fn buyer<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>]
 }
 
 /// The attempts that a client's last request took, and the forced writes that they caused on the lock's servers.
-fn cost<K: Deployment>(past: &[TraceEvent<Lock<K>>], client: NodeId) -> Text {
+fn cost<K: Deployment>(past: &Past<K>, client: NodeId) -> Text {
     let (mut rounds, mut writes, mut sender) = (0_u32, 0_u32, None);
     for event in past {
         match event {
@@ -68,14 +80,6 @@ fn cost<K: Deployment>(past: &[TraceEvent<Lock<K>>], client: NodeId) -> Text {
         }
     }
     text!("redlock-board-cost", rounds, writes)
-}
-
-/// Adds how long a server stays silent, or who has read last if that decides who can write.
-pub fn server<K: Deployment>(world: &World<Lock<K>>, column: Column) -> Column {
-    let node = column.node;
-    let silent = world.ticks_left(node, &Timer::Rejoin).map(|seconds| text!("redlock-board-is-silent", seconds));
-    let reader = world.node(node).disk.resource.claimed.and_then(|token| table::id(world, token));
-    Column { status: silent.or(reader.map(|id| text!("redlock-board-last-reader", id))).or(column.status), ..column }
 }
 
 /// What a node says about an event, if that's not what it would say with one Redis server.
@@ -100,7 +104,7 @@ pub fn remark<K: Deployment>(event: &Event<'_, Lock<K>>, happened: &TraceEvent<L
             Remark::refuses(*from, "fence", text!("redlock-board-says-voted", last))
         }
         TraceEvent::Noted { node, note } => match note {
-            Note::Locked(pass) if pass.fence == 0 => {
+            Note::Locked(pass) if pass.fence == 0 || config.bugs.highest_count => {
                 Remark::says(*node, "take", text!("redlock-board-says-set", person = pass.token.client))
             }
             Note::Acquired(_) => {

@@ -5,27 +5,21 @@ use quorum_board::table::{Column, Exhibit, Lease, Mood, Person, Table, Token};
 use quorum_common::property::notes;
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
-use super::{
-    picture::{self, client, redis},
-    seats,
-};
+use super::picture::{self, client, redis};
 use crate::redis::{
-    self, Deployment, Holding, Key, Lock, Note, Phase, Reply, Role, Scheme, Stage, Timer, spec::explain::holders,
+    self, Deployment, Holding, Key, Lock, Note, Phase, Reply, Role, Stage, Timer, spec::explain::holders,
 };
 
 /// The things that a lesson can give a picture and a name.
 pub const KEY: &str = "key";
-const LIKE: &str = "like";
+pub const LIKE: &str = "like";
+
+pub type Past<K> = [TraceEvent<Lock<K>>];
 
 /// What has gone wrong, and for whom.
 pub struct Damage {
     pub alarm: Text,
     pub victims: Vec<NodeId>,
-}
-
-/// The thing that the resource counts.
-pub fn counted<K: Deployment>() -> &'static str {
-    if K::SCHEME == Scheme::Majority { seats::SEAT } else { LIKE }
 }
 
 /// A fencing token as the number on a letter or a key. Without fencing, there's none.
@@ -46,34 +40,30 @@ pub fn own_lease<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> Option<
     Some(Lease { left, of: config.ttl })
 }
 
-pub fn draw<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>]) -> Table {
+/// `counted` is the thing that the resource counts.
+pub fn draw<K: Deployment>(world: &World<Lock<K>>, past: &Past<K>, counted: &str, damage: Option<Damage>) -> Table {
     let config = world.config();
-    let people = config.members.client_ids().map(|node| person(world, node));
-    let (damage, mut people): (_, Vec<_>) = match K::SCHEME {
-        Scheme::Single => (damage(world, past), people.collect()),
-        Scheme::Majority => (seats::damage(world, past), people.map(|it| seats::buyer(world, past, it)).collect()),
-    };
+    let mut people: Vec<_> = config.members.client_ids().map(|node| person(world, node)).collect();
     for person in &mut people {
         if damage.as_ref().is_some_and(|damage| damage.victims.contains(&person.node)) {
             person.mood = Mood::Hurt;
         }
     }
-    let columns = config.stores().map(|node| lock_server(world, node)).chain([likes(world, past)]);
-    let columns = columns.map(|it| if K::SCHEME == Scheme::Majority { seats::server(world, it) } else { it });
+    let columns = config.stores().map(|node| lock_server(world, node)).chain([counter(world, past, counted)]);
     Table::new(people, columns.collect(), damage.map(|damage| damage.alarm))
 }
 
 /// The accepted writes, each with its client.
-pub fn writes<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> impl Iterator<Item = (NodeId, u32)> {
+pub fn writes<K: Deployment>(past: &Past<K>) -> impl Iterator<Item = (NodeId, u32)> {
     notes(past).filter_map(|(_, note)| picture::write(note))
 }
 
 /// The first client whose write was overwritten, and the value that did that.
-pub fn lost_write<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> Option<(NodeId, u32)> {
+pub fn lost_write<K: Deployment>(past: &Past<K>) -> Option<(NodeId, u32)> {
     writes(past).enumerate().find_map(|(at, (_, value))| Some((picture::victim(writes(past).take(at), value)?, value)))
 }
 
-fn damage<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>]) -> Option<Damage> {
+pub fn damage<K: Deployment>(world: &World<Lock<K>>, past: &Past<K>) -> Option<Damage> {
     if let Some((victim, _)) = lost_write(past) {
         return Some(Damage { alarm: text!("locks-board-alarm-lost", person = victim), victims: vec![victim] });
     }
@@ -83,7 +73,7 @@ fn damage<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>]) -
     deleted_key(past).or_else(|| two_holders(world).filter(|_| config.fencing && config.persist && !has_failed_over))
 }
 
-fn deleted_key<K: Deployment>(past: &[TraceEvent<Lock<K>>]) -> Option<Damage> {
+fn deleted_key<K: Deployment>(past: &Past<K>) -> Option<Damage> {
     notes(past).find_map(|(_, note)| match note {
         Note::Unlocked { held, by } if held != by => {
             Some(Damage { alarm: text!("locks-board-alarm-deleted", person = held.client), victims: vec![held.client] })
@@ -122,11 +112,11 @@ fn lock_server<K: Deployment>(world: &World<Lock<K>>, node: NodeId) -> Column {
     Column { is_leader: config.has_replica() && role == Some(Role::Master), status, exhibits, ..Column::of(node) }
 }
 
-fn likes<K: Deployment>(world: &World<Lock<K>>, past: &[TraceEvent<Lock<K>>]) -> Column {
+fn counter<K: Deployment>(world: &World<Lock<K>>, past: &Past<K>, counted: &str) -> Column {
     let node = world.config().resource();
     let resource = world.node(node).disk.resource;
     let due = writes(past).map(|_| 1).sum();
-    let mut exhibits = vec![Exhibit::Score { thing: counted::<K>().to_owned(), count: resource.value, due }];
+    let mut exhibits = vec![Exhibit::Score { thing: counted.to_owned(), count: resource.value, due }];
     if world.config().has_fencing_tokens() {
         exhibits.push(Exhibit::Era { caption: text!("locks-board-highest-token"), number: resource.highest });
     }
