@@ -28,6 +28,7 @@ pub const GAMES: [&str; 8] = [
     "zookeeper-at-work",
     "beyond-two-phase-commit",
     "dynamo-ring",
+    "redlock-at-work",
 ];
 
 /// The IDs of all games, including the short ones. `homework.rs` tests the problem sets.
@@ -241,6 +242,7 @@ fn a_win_is_an_ordinary_run_that_breaks_the_same_property() {
     assert_wins_are_recordings::<HashRing>("dynamo-ring");
     assert_wins_are_recordings::<quorum_protocols::raft_complete::RaftComplete>("raft-at-work");
     assert_wins_are_recordings::<quorum_protocols::zookeeper::ZooKeeper>("zookeeper-at-work");
+    assert_wins_are_recordings::<quorum_protocols::redis::Redlock>("redlock-at-work");
 }
 
 #[test]

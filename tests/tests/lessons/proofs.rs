@@ -62,7 +62,7 @@ fn generated(game: &Game, board: AnyBoard, dice: &mut Dice) -> Option<(Level, Bo
     let misses = conditions.map(|when| Milestone { when, ..Milestone::default() });
     let goals: Vec<_> = levels().flat_map(|it| it.goal.clone()).chain(misses).collect();
     let words = Verb::ALL.into_iter().map(|(_, word)| word);
-    let any_verb = words.filter(|word| !["request", "set-back"].contains(word)).map(str::to_owned);
+    let any_verb = words.filter(|word| !["request", "set-back", "set-ahead"].contains(word)).map(str::to_owned);
     let verbs: Vec<_> = levels().flat_map(|it| it.verbs.keys().cloned()).chain(any_verb).collect();
     (level.goal, level.misses) = (Vec::new(), Vec::new());
     if level.twin.is_empty() {

@@ -61,6 +61,7 @@ pub fn boards() -> Vec<AnyBoard> {
         AnyBoard::of::<quorum_store::QuorumStore>(),
         AnyBoard::of::<raft_complete::RaftComplete>(),
         AnyBoard::of::<zookeeper::ZooKeeper>(),
+        AnyBoard::of::<redis::Redlock>(),
     ]
 }
 

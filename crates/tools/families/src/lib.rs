@@ -26,6 +26,7 @@ pub const BOARDS: [&str; 17] = [
     "primary-backup",
     "raft-complete",
     "zookeeper",
+    "redlock",
 ];
 
 /// The families' IDs, in order. The family `raft` is the package `quorum-raft` in `crates/protocols/raft`.
