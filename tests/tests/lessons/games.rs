@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 
 use super::{curriculum, file, lesson};
 
-pub const GAMES: [&str; 7] = [
+pub const GAMES: [&str; 8] = [
     "invent-paxos",
     "invent-raft",
     "invent-zab",
@@ -25,6 +25,7 @@ pub const GAMES: [&str; 7] = [
     "invent-lock",
     "invent-ring",
     "raft-at-work",
+    "multi-paxos",
 ];
 
 /// The IDs of all games, including the short ones. `homework.rs` tests the problem sets.
@@ -235,6 +236,7 @@ fn a_win_is_an_ordinary_run_that_breaks_the_same_property() {
     assert_wins_are_recordings::<RedisLock>("invent-lock");
     assert_wins_are_recordings::<HashRing>("invent-ring");
     assert_wins_are_recordings::<quorum_protocols::raft_complete::RaftComplete>("raft-at-work");
+    assert_wins_are_recordings::<quorum_protocols::multi_paxos::MultiPaxos>("multi-paxos");
 }
 
 #[test]

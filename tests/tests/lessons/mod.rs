@@ -8,6 +8,7 @@ mod board_chat;
 mod board_chats;
 mod board_checkout;
 mod board_kafka;
+mod board_multi_paxos;
 mod board_parts;
 mod board_pbft;
 mod board_primary_backup;

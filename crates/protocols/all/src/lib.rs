@@ -60,6 +60,7 @@ pub fn boards() -> Vec<AnyBoard> {
         AnyBoard::of::<primary_backup::PrimaryBackup>(),
         AnyBoard::of::<quorum_store::QuorumStore>(),
         AnyBoard::of::<raft_complete::RaftComplete>(),
+        AnyBoard::of::<multi_paxos::MultiPaxos>(),
     ]
 }
 

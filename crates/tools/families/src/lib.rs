@@ -8,7 +8,7 @@ use std::{
 const LIST: &str = include_str!("../../../protocols/all/Cargo.toml");
 
 /// The protocols that have a board. Each has a program for its games, `engine-board-ID`, in its family's package.
-pub const BOARDS: [&str; 16] = [
+pub const BOARDS: [&str; 17] = [
     "rpc",
     "paxos",
     "raft",
@@ -25,6 +25,7 @@ pub const BOARDS: [&str; 16] = [
     "quorum-store",
     "primary-backup",
     "raft-complete",
+    "multi-paxos",
 ];
 
 /// The families' IDs, in order. The family `raft` is the package `quorum-raft` in `crates/protocols/raft`.

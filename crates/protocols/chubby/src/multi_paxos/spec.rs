@@ -107,6 +107,19 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("skips-gaps", "same-data", TWO_SLOTS, |config| config.slots.bugs.skips_gaps = true),
     Mutant::new("ignores-reports", "one-entry-per-slot", SEARCH, |config| config.slots.bugs.ignores_reports = true),
     Mutant::new("needs-all-reports", "one-entry-per-slot", SEARCH, |config| config.slots.bugs.needs_all_reports = true),
+    Mutant::new("never-prepares", "one-entry-per-slot", RIVAL, |config| config.slots.bugs.never_prepares = true),
+    Mutant::new("prepares-if-unsure", "one-entry-per-slot", RIVAL, |config| {
+        config.slots.bugs.prepares_if_unsure = true
+    }),
+    Mutant::new("reports-one-slot", "one-entry-per-slot", SECOND, |config| config.slots.bugs.reports_one_slot = true),
+    Mutant::new("renumbers", "one-entry-per-slot", RIVAL, |config| config.slots.bugs.renumbers = true),
+    Mutant::new("renumbers-and-moves", "one-entry-per-slot", SECOND, |config| {
+        config.slots.bugs.renumbers_and_moves = true
+    }),
+    Mutant::new("keeps-own-vote", "one-entry-per-slot", RIVAL, |config| config.slots.bugs.keeps_own_vote = true),
+    Mutant::new("keeps-promised-vote", "one-entry-per-slot", RIVAL, |config| {
+        config.slots.bugs.keeps_promised_vote = true
+    }),
 ];
 
 /// n1 has proposed a command, and only its Accept for n2 is still in flight. One timer expires.
@@ -129,6 +142,27 @@ pub const WIPE: SearchPlan = SearchPlan {
 /// Two commands are in flight at once.
 const TWO_SLOTS: SearchPlan =
     SearchPlan { requests: &["c1 put x 1", "c2 put y 2"], start: "fire n1 election; settle", ..SearchPlan::NEW };
+
+/// n1's Accepts are in flight, n2 starts to take over, and another command is on its way to n2.
+const RIVAL: SearchPlan = SearchPlan {
+    clients: 2,
+    start: "
+        fire n1 election; settle; invoke c1 put x 1; deliver c1>n1 Request#1; drop n1>n2 Accept#1
+        invoke c2 put x 2; drop c2>n1 Request#1; fire c2 retry; fire n2 election
+    ",
+    ..SearchPlan::NEW
+};
+
+/// The same with two slots: n1 and n3 choose the second one, and n2 is the next to get a command.
+const SECOND: SearchPlan = SearchPlan {
+    clients: 3,
+    start: "
+        fire n1 election; settle; invoke c1 put x 1; deliver c1>n1 Request#1; drop n1>n2 Accept#1; drop n1>n3 Accept#1
+        invoke c2 put x 2; deliver c2>n1 Request#1; drop n1>n2 Accept#2
+        invoke c3 put x 3; drop c3>n1 Request#1; fire c3 retry; fire n2 election; drop n2>n1 Prepare#1
+    ",
+    ..SearchPlan::NEW
+};
 
 const RELABELED: SearchPlan = SearchPlan {
     clients: 2,

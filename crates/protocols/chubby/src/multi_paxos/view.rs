@@ -6,8 +6,8 @@ use quorum_common::{
     service::Service,
 };
 use quorum_kernel::{
-    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan, Setting,
-    Text, World,
+    BadChoice, CaseTable, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan,
+    Setting, Text, World,
     inspect::{Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
     operation::Meaning,
     text,
@@ -20,6 +20,7 @@ use super::{
 };
 
 const WINDOW: Setting = Setting { id: "window", default: 3, min: 1, max: 9 };
+const PREPARE_EACH: Setting = Setting { id: "prepare-each", default: 0, min: 0, max: 1 };
 /// How many slots a cell of the board lists.
 const SLOTS_SHOWN: usize = 6;
 
@@ -31,14 +32,20 @@ impl LabProtocol for MultiPaxos {
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WIPE);
     const DEFAULT_SIZE: Members = Members { servers: 3, clients: 2 };
-    const SETTINGS: &'static [Setting] = &[WINDOW];
+    const SETTINGS: &'static [Setting] = &[WINDOW, PREPARE_EACH];
+    const CASES: &'static [CaseTable] = slots::TABLES;
 
     type Predicate = Predicate;
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         Ok(Config {
             members: Members { servers: choice.servers, clients: choice.clients },
-            slots: slots::Config { window: WINDOW.of(&choice.options)?, ..slots::Config::new(choice.servers) },
+            slots: slots::Config {
+                window: WINDOW.of(&choice.options)?,
+                prepares_each: PREPARE_EACH.of(&choice.options)? == 1,
+                cases: slots::Cases::of(&choice.options),
+                ..slots::Config::new(choice.servers)
+            },
             retry: 200..=400,
         })
     }
@@ -55,15 +62,15 @@ impl LabProtocol for MultiPaxos {
 impl Inspect for MultiPaxos {
     const TEXTS: &'static str = "multi-paxos";
     const RULES: &'static [Rule] = &[
-        Rule::new("prepare", &[]),
-        Rule::new("promise", &["one-ballot-variable"]),
+        Rule::new("prepare", &["never-prepares", "prepares-if-unsure"]),
+        Rule::new("promise", &["one-ballot-variable", "reports-one-slot"]),
         Rule::new("lead", &["ignores-reports", "needs-all-reports"]),
         Rule::new("request", &[]),
         Rule::new("propose", &[]),
         Rule::new("accept", &["accept-does-not-promise"]),
-        Rule::new("refuse", &[]),
+        Rule::new("refuse", &["renumbers", "renumbers-and-moves"]),
         Rule::new("choose", &[]),
-        Rule::new("execute", &["skips-gaps"]),
+        Rule::new("execute", &["skips-gaps", "keeps-own-vote", "keeps-promised-vote"]),
         Rule::new("heartbeat", &[]),
         Rule::new("restart", &[]),
         Rule::new("client", &[]),
@@ -105,8 +112,8 @@ impl Inspect for MultiPaxos {
 
     /// A box is filled if its entry is chosen, and empty if the server has nothing in that slot.
     fn slots(_: Option<&State>, Disk { log: disk, .. }: &Disk) -> Vec<Slot> {
-        let entry = |slot| disk.chosen_in(slot).or(disk.accepted.get(&slot).map(|proposal| &proposal.entry));
-        let mut boxes = Slot::last_of(disk.last_used(), 0, |slot| Some(entry(slot).map(short).unwrap_or_default()));
+        let mut boxes =
+            Slot::last_of(disk.last_used(), 0, |slot| Some(disk.entry_in(slot).map(short).unwrap_or_default()));
         boxes.iter_mut().for_each(|slot| slot.settled = disk.chosen_in(slot.position).is_some());
         boxes
     }

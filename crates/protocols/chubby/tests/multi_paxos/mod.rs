@@ -67,6 +67,17 @@ fn a_leader_gets_at_most_its_window_ahead() {
 }
 
 #[test]
+fn a_leader_that_prepares_each_command_gives_way_to_a_reported_one() {
+    let mut cluster = led_by_n1("prepare-each=1");
+    cluster.run("invoke c1 put x 1; deliver c1>n1 Request; deliver n1>n2 Prepare; deliver n2>n1 Promise; drop-all");
+    cluster.run("isolate n1; fire n2 election; settle; rejoin n1; isolate n3");
+    cluster.run("invoke c2 put x 2; drop-all; fire c2 retry; settle");
+    assert_eq!(chosen(&cluster, 2, 1..=2), ["put x 1", "?"]);
+    cluster.run("fire c2 retry; fire c2 retry; settle");
+    assert_eq!(chosen(&cluster, 2, 1..=2), ["put x 1", "put x 2"]);
+}
+
+#[test]
 fn a_server_that_knows_nothing_can_lead() {
     let mut cluster = led_by_n1("");
     cluster.run("isolate n3; invoke c1 put x 1; settle; crash n1; rejoin n3; fire n3 election; settle");

@@ -4,11 +4,19 @@ multi-paxos-try-1 = Give both clients a command, and drop the Accepts for the fi
 multi-paxos-try-2 = Crash the leader while it has a gap. What does the next leader put there?
 multi-paxos-try-3 = Isolate a server, send some commands, and then let that server become the leader. How does it catch up?
 multi-paxos-setting-window = Slots that a leader can have open
+multi-paxos-setting-prepare-each = Run phase 1 for every command
 multi-paxos-mutant-one-ballot-variable = an acceptor has only one ballot variable, so a new promise makes its old proposals look new
 multi-paxos-mutant-accept-does-not-promise = accepting a proposal doesn’t raise the promise, so an older proposal can replace it
 multi-paxos-mutant-skips-gaps = a server executes a chosen command at once, even after a gap
 multi-paxos-mutant-ignores-reports = a new leader fills all open slots with no-ops, even if an acceptor reports a command
 multi-paxos-mutant-needs-all-reports = a new leader only keeps a command if every acceptor in its majority reports one for that slot
+multi-paxos-mutant-never-prepares = a server leads without phase 1
+multi-paxos-mutant-prepares-if-unsure = a server skips phase 1 if its own log has no unfinished slot
+multi-paxos-mutant-reports-one-slot = a promise only reports the proposal in the first open slot
+multi-paxos-mutant-renumbers = a refused leader takes a higher ballot, and goes on without phase 1
+multi-paxos-mutant-renumbers-and-moves = a refused leader takes a higher ballot without phase 1, and moves its commands to new slots
+multi-paxos-mutant-keeps-own-vote = a server assumes that the entry that it has accepted is the chosen one
+multi-paxos-mutant-keeps-promised-vote = a server assumes that the chosen entry is the one that it has accepted in its promised ballot
 multi-paxos-one-entry-per-slot = Each slot gets only one entry
 multi-paxos-same-data = The same slots give the same data
 multi-paxos-linearizable = Answers are linearizable
@@ -48,6 +56,8 @@ multi-paxos-leads = { $node } has promises for { $ballot } from a majority, and 
 multi-paxos-steps-down = { $node } learns of a higher ballot, and stops leading
 multi-paxos-adopts = { $node } proposes “{ $entry }” for slot { $slot } again, because it could be chosen
 multi-paxos-fills-gap = { $node } proposes a no-op for slot { $slot }
+multi-paxos-leaves-gap = { $node } proposes nothing for slot { $slot }
+multi-paxos-renumbers = { $node } goes on as { $ballot }, without phase 1
 multi-paxos-proposes = { $node } proposes “{ $entry }” for slot { $slot }
 multi-paxos-accepts = { $node } accepts “{ $entry }” for slot { $slot }
 multi-paxos-waits-for-gap = { $node } knows that slot { $slot } is chosen, but has to wait for slot { $gap }
@@ -118,3 +128,48 @@ multi-paxos-card-disk-promised = { $promised ->
     [none] { "" }
    *[other] Promised { $promised }
 }
+
+multi-paxos-board-order = Order { $value }
+multi-paxos-board-order-at = Order { $value } at { $server }
+multi-paxos-board-ask-again = Ask again
+multi-paxos-board-send-heartbeat = Heartbeat
+multi-paxos-board-take-over = Take over
+multi-paxos-board-ask = Got votes?
+multi-paxos-board-answer = I promise
+multi-paxos-board-propose = Vote in slot { $slot }!
+multi-paxos-board-noop = No-op in slot { $slot }!
+multi-paxos-board-vote = Voted in { $slot }
+multi-paxos-board-news = News: slot { $slot }
+multi-paxos-board-heartbeat = I lead
+multi-paxos-board-progress = I need { $slot }
+multi-paxos-board-done = Confirmed
+multi-paxos-board-no = No
+multi-paxos-board-slot = slot
+multi-paxos-board-round = round
+multi-paxos-board-queue = queue
+multi-paxos-board-follower = follower
+multi-paxos-board-candidate = asking
+multi-paxos-board-is-idle = is getting hungry
+multi-paxos-board-is-waiting = is waiting
+multi-paxos-board-cost = cost: { $rounds } { $rounds ->
+    [one] round trip
+   *[other] round trips
+}, { $writes } { $writes ->
+    [one] disk write
+   *[other] disk writes
+}
+multi-paxos-board-alarm-lost = { $server } has lost { $person }’s order!
+multi-paxos-board-alarm-mixed = { $one } and { $other } got the same place in line!
+multi-paxos-says-leads = I lead now.
+multi-paxos-says-proposes = This order gets slot { $slot }.
+multi-paxos-says-accepts = I vote in slot { $slot }.
+multi-paxos-says-adopts = I keep the vote in slot { $slot }.
+multi-paxos-says-fills-gap = Slot { $slot } gets a no-op.
+multi-paxos-says-leaves-gap = I leave slot { $slot } alone.
+multi-paxos-says-steps-down = There’s a newer round. I step down.
+multi-paxos-says-renumbers = Then I’ll just take a newer round.
+multi-paxos-says-waits = It has to wait for slot { $gap }.
+multi-paxos-says-executes = I execute slot { $slot }.
+multi-paxos-says-promises = No rounds below { $round }, in any slot.
+multi-paxos-says-refuses = No. I made a promise to round { $round }.
+multi-paxos-says-learns = Slot { $slot } is chosen.

@@ -55,6 +55,7 @@ impl<S: Service> Handler<'_, '_, S> {
             let entry = proposal.entry.to_string();
             self.fx.force(Write::Accept(slot, proposal));
             self.fx.note(text!("multi-paxos-accepts", slot, entry));
+            self.execute_early(slot);
         }
         self.fx.send(ballot.proposer, Message::Accepted { slot, ballot });
     }
@@ -82,7 +83,8 @@ impl<S: Service> Handler<'_, '_, S> {
         let report = |(slot, proposal): (&Index, &Proposal<_>)| {
             (*slot, Proposal { ballot: wrong_ballot.unwrap_or(proposal.ballot), ..proposal.clone() })
         };
-        self.disk().accepted.range(first_open..).map(report).collect()
+        let last = if self.config.bugs.reports_one_slot { first_open } else { Index::MAX };
+        self.disk().accepted.range(first_open..=last).map(report).collect()
     }
 
     /// Refuses a ballot if it's lower than the promised one, and tells its proposer. The caller then ignores the

@@ -3,6 +3,8 @@
 use quorum_common::voters::Voters;
 use quorum_kernel::After;
 
+use super::Cases;
+
 #[derive(Clone, Debug)]
 pub struct Config {
     /// The group consists of the servers from n1 to this number.
@@ -13,6 +15,9 @@ pub struct Config {
     /// How many slots a leader can get ahead: the paper's α (§3).
     pub window: u32,
     pub lease: Option<MasterLease>,
+    /// Whether a leader runs phase 1 again for each command, as in basic Paxos.
+    pub prepares_each: bool,
+    pub cases: Cases,
     pub bugs: Bugs,
 }
 
@@ -38,12 +43,27 @@ pub struct Bugs {
     pub ignores_reports: bool,
     /// A new leader only keeps a proposal if every promise in its majority reports one for that slot.
     pub needs_all_reports: bool,
+    /// A server leads without phase 1.
+    pub never_prepares: bool,
+    /// A server only runs phase 1 if it has an entry that it can't execute yet.
+    pub prepares_if_unsure: bool,
+    /// A promise only reports the proposal in the first open slot.
+    pub reports_one_slot: bool,
+    /// A refused leader takes a higher ballot without phase 1, and proposes its open entries again.
+    pub renumbers: bool,
+    /// The same, but it moves those entries to new slots.
+    pub renumbers_and_moves: bool,
+    /// A server that hears that a slot is chosen takes the entry that it has accepted there.
+    pub keeps_own_vote: bool,
+    /// The same, but only if that entry is from the ballot that it has promised.
+    pub keeps_promised_vote: bool,
 }
 
 impl Config {
     /// Creates a correct group without a master lease.
     pub fn new(servers: u8) -> Self {
-        Self { servers, election: 150..=300, heartbeat: 50, window: 3, lease: None, bugs: Bugs::default() }
+        let (cases, bugs) = Default::default();
+        Self { servers, election: 150..=300, heartbeat: 50, window: 3, lease: None, prepares_each: false, cases, bugs }
     }
 
     pub fn voters(&self) -> Voters {

@@ -106,6 +106,11 @@ impl<C: Clone + Ord> Disk<C> {
         self.chosen.get(slot).or_else(|| self.chosen_after_gap.get(&slot))
     }
 
+    /// The chosen entry, or else the accepted one.
+    pub fn entry_in(&self, slot: Index) -> Option<&Entry<C>> {
+        self.chosen_in(slot).or_else(|| Some(&self.accepted.get(&slot)?.entry))
+    }
+
     /// The entries that this server knows to be chosen, from the slot `first` on.
     pub fn chosen_from(&self, first: Index) -> BTreeMap<Index, Entry<C>> {
         (first..=self.last_chosen()).filter_map(|slot| Some((slot, self.chosen_in(slot)?.clone()))).collect()

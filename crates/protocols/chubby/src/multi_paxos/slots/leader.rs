@@ -8,27 +8,42 @@ use quorum_paxos::paxos::Ballot;
 
 use super::{
     Entry, Handler, Leader, Message, Proposal, Role, Timer, Write,
+    cases::Filling,
     state::{Candidate, OpenSlot},
 };
 
 impl<S: Service> Handler<'_, '_, S> {
-    /// Starts phase 1. Any server can do that, however little it knows.
-    pub(super) fn start_ballot(&mut self) {
+    /// Starts phase 1. Any server can do that, however little it knows. `wish` is an entry that it proposes for a slot
+    /// unless an acceptor reports another one.
+    pub(super) fn start_ballot(&mut self, wish: Option<(Index, Entry<S::Command>)>) {
         self.fx.rule("prepare");
-        let ballot = Ballot::next(self.id, self.disk().tried, self.disk().promised.max(self.state.rival.take()));
-        assert!(ballot.round > self.disk().tried, "a server never uses a round twice");
-        assert!(Some(ballot) > self.disk().promised, "a new ballot is higher than the server's own promise");
         let first_open = self.disk().first_open();
         let accepted = self.reports(first_open);
-        self.fx.force(Write::Try(ballot.round));
-        self.promise(ballot);
-        self.state.role = Role::Candidate(Candidate { ballot, promises: Servers::NONE, reported: BTreeMap::new() });
+        let ballot = self.take_ballot();
+        let bugs = self.config.bugs;
+        if bugs.never_prepares || bugs.prepares_if_unsure && self.disk().last_used() < first_open {
+            return self.lead(ballot, accepted);
+        }
+        // Rounds start at 1, so every report beats the wish.
+        let lowest = Ballot { round: 0, ..ballot };
+        let reported = wish.into_iter().map(|(slot, entry)| (slot, Proposal { ballot: lowest, entry })).collect();
+        self.state.role = Role::Candidate(Candidate { ballot, promises: Servers::NONE, reported });
         self.fx.note(text!("multi-paxos-prepares", ballot, slot = first_open));
         self.reset_election_timer();
         for peer in self.peers() {
             self.fx.send(peer, Message::Prepare { ballot, first_open });
         }
         self.on_promise(self.id, ballot, accepted, BTreeMap::new());
+    }
+
+    /// Saves a new ballot, and promises it.
+    fn take_ballot(&mut self) -> Ballot {
+        let ballot = Ballot::next(self.id, self.disk().tried, self.disk().promised.max(self.state.rival.take()));
+        assert!(ballot.round > self.disk().tried, "a server never uses a round twice");
+        assert!(Some(ballot) > self.disk().promised, "a new ballot is higher than the server's own promise");
+        self.fx.force(Write::Try(ballot.round));
+        self.promise(ballot);
+        ballot
     }
 
     /// Counts a promise, and keeps the report with the highest ballot for each slot.
@@ -94,12 +109,19 @@ impl<S: Service> Handler<'_, '_, S> {
             let bugs = self.config.bugs;
             let is_ignored =
                 |report: &Proposal<_>| bugs.ignores_reports || bugs.needs_all_reports && report.ballot == ballot;
-            let entry = match reported.remove(&slot).filter(|report| !is_ignored(report)) {
-                Some(Proposal { entry, .. }) => {
-                    self.fx.note(text!("multi-paxos-adopts", slot, entry = entry.to_string()));
+            let report = reported.remove(&slot).filter(|report| !is_ignored(report));
+            let is_own = report.as_ref().map(|report| self.disk().accepted.get(&slot) == Some(report));
+            let entry = match (self.config.cases.fill(is_own), report) {
+                (Some(Filling::Nothing), _) | (Some(Filling::Report), None) => {
+                    self.fx.note(text!("multi-paxos-leaves-gap", slot));
+                    continue;
+                }
+                (Some(Filling::Report) | None, Some(Proposal { ballot, entry })) => {
+                    let id = if ballot.round == 0 { "multi-paxos-proposes" } else { "multi-paxos-adopts" };
+                    self.fx.note(text!(id, slot, entry = entry.to_string()));
                     entry
                 }
-                None => {
+                (Some(Filling::NoOp), _) | (None, None) => {
                     self.fx.note(text!("multi-paxos-fills-gap", slot));
                     Entry(None)
                 }
@@ -119,6 +141,10 @@ impl<S: Service> Handler<'_, '_, S> {
             let is_open = |slot: &Index| self.fx.disk().chosen_in(*slot).is_none();
             let slot = (leader.next_slot..).find(is_open).expect("only finitely many slots are chosen");
             leader.next_slot = slot + 1;
+            if self.config.prepares_each {
+                self.fx.cancel_timer(Timer::Heartbeat);
+                return self.start_ballot(Some((slot, entry)));
+            }
             self.fx.note(text!("multi-paxos-proposes", slot, entry = entry.to_string()));
             self.propose_in(slot, entry);
         }
@@ -137,6 +163,7 @@ impl<S: Service> Handler<'_, '_, S> {
             "a leader proposes nothing in a slot that it knows to be chosen"
         );
         self.fx.force(Write::Accept(slot, proposal.clone()));
+        self.execute_early(slot);
         for peer in self.peers() {
             self.fx.send(peer, Message::Accept { slot, proposal: proposal.clone() });
         }
@@ -174,8 +201,25 @@ impl<S: Service> Handler<'_, '_, S> {
         if self.state.ballot().is_some_and(|own| own < promised) {
             self.fx.rule("refuse");
             self.state.rival = Some(promised);
+            let keeps_leading = self.config.bugs.renumbers || self.config.bugs.renumbers_and_moves;
+            if keeps_leading && matches!(self.state.role, Role::Leader(_)) {
+                return self.renumber();
+            }
             self.follow(None);
         }
+    }
+
+    /// A bug: goes on with a higher ballot, for which no other acceptor has reported anything.
+    fn renumber(&mut self) {
+        let ballot = self.take_ballot();
+        self.fx.note(text!("multi-paxos-renumbers", ballot));
+        let Role::Leader(leader) = &mut self.state.role else { unreachable!("only a leader has open slots") };
+        leader.ballot = ballot;
+        let open = std::mem::take(&mut leader.open);
+        if self.config.bugs.renumbers_and_moves {
+            return leader.queue.extend(open.into_values().map(|open| open.entry));
+        }
+        open.into_iter().for_each(|(slot, open)| self.propose_in(slot, open.entry));
     }
 
     /// Sends heartbeats, and repeats the Accepts that have been unanswered since the last ones.

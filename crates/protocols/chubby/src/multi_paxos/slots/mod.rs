@@ -1,6 +1,7 @@
 //! The Multi-Paxos algorithm, for any [`Service`]. The [parent module](super) has its sources and limits.
 
 mod acceptor;
+mod cases;
 mod config;
 mod disk;
 mod leader;
@@ -18,6 +19,7 @@ use quorum_common::{
 };
 use quorum_kernel::{Effects, Input, Members, NodeId, Protocol, Text};
 
+pub use cases::{Cases, TABLES};
 pub use config::{Bugs, Config, MasterLease};
 pub use disk::{Disk, Entry, Proposal, Write};
 pub use message::{Message, Timer};
@@ -67,7 +69,7 @@ impl<S: Service> Protocol for Slots<S> {
                 Message::Heartbeat { ballot, round } => server.on_heartbeat(ballot, round),
                 Message::Progress { ballot, round, first_open } => server.on_progress(from, ballot, round, first_open),
             },
-            Input::Timer(Timer::Election) => server.start_ballot(),
+            Input::Timer(Timer::Election) => server.start_ballot(None),
             Input::Timer(Timer::Heartbeat) => server.heartbeat(),
             Input::Timer(Timer::MasterLease) => server.lease_expired(),
             Input::Timer(Timer::Renewal) => server.renewal_expired(),
@@ -87,7 +89,7 @@ impl<S: Service> Consensus for Slots<S> {
         let mut state = Server::recover(empty, fx.disk());
         let mut server = Handler { config, id, state: &mut state, fx };
         if config.servers == 1 {
-            server.start_ballot();
+            server.start_ballot(None);
         } else {
             server.reset_election_timer();
             // It has forgotten when it last answered a heartbeat.
