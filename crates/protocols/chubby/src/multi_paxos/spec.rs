@@ -112,8 +112,8 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         config.slots.bugs.prepares_if_unsure = true
     }),
     Mutant::new("reports-one-slot", "one-entry-per-slot", SECOND, |config| config.slots.bugs.reports_one_slot = true),
-    Mutant::new("renumbers", "one-entry-per-slot", RIVAL, |config| config.slots.bugs.renumbers = true),
-    Mutant::new("renumbers-and-moves", "one-entry-per-slot", SECOND, |config| {
+    Mutant::new("renumbers", "one-entry-per-slot", DEPOSED, |config| config.slots.bugs.renumbers = true),
+    Mutant::new("renumbers-and-moves", "one-entry-per-slot", DEPOSED, |config| {
         config.slots.bugs.renumbers_and_moves = true
     }),
     Mutant::new("keeps-own-vote", "one-entry-per-slot", RIVAL, |config| config.slots.bugs.keeps_own_vote = true),
@@ -153,13 +153,25 @@ const RIVAL: SearchPlan = SearchPlan {
     ..SearchPlan::NEW
 };
 
-/// The same with two slots: n1 and n3 choose the second one, and n2 is the next to get a command.
+/// n1 and n3 have accepted two commands, and only n1 knows that the second one is chosen. n2 starts to take over.
 const SECOND: SearchPlan = SearchPlan {
     clients: 3,
     start: "
-        fire n1 election; settle; invoke c1 put x 1; deliver c1>n1 Request#1; drop n1>n2 Accept#1; drop n1>n3 Accept#1
-        invoke c2 put x 2; deliver c2>n1 Request#1; drop n1>n2 Accept#2
-        invoke c3 put x 3; drop c3>n1 Request#1; fire c3 retry; fire n2 election; drop n2>n1 Prepare#1
+        fire n1 election; settle; cut n1|n2; invoke c1 put x 1; deliver c1>n1 Request#1; deliver n1>n3 Accept#1
+        invoke c2 put x 2; deliver c2>n1 Request#1; deliver n1>n3 Accept#2; deliver n3>n1 Accepted#2
+        drop n3>n1 Accepted#1; drop n1>n3 Chosen#1
+        invoke c3 put x 3; drop c3>n1 Request#1; fire c3 retry; fire n2 election
+    ",
+    ..SearchPlan::NEW
+};
+
+/// n2 has taken over without n1, and only n2 knows that its first command is chosen. Then each gets a command.
+const DEPOSED: SearchPlan = SearchPlan {
+    requests: &["c2 put x 2", "c1 put x 3"],
+    start: "
+        fire n1 election; settle; cut n1|n2; fire n2 election; settle
+        invoke c2 put x 1; drop c2>n1 Request#1; fire c2 retry; deliver c2>n2 Request#1
+        deliver n2>n3 Accept#1; deliver n3>n2 Accepted#1; drop n2>n3 Chosen#1; settle
     ",
     ..SearchPlan::NEW
 };

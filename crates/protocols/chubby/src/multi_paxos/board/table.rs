@@ -8,7 +8,7 @@ use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 use quorum_paxos::paxos::Ballot;
 
 use crate::multi_paxos::{
-    MultiPaxos, Write, picture,
+    Message, MultiPaxos, Write, picture,
     slots::{self, Entry, Role, Server},
 };
 
@@ -59,7 +59,7 @@ pub fn draw(world: &Cluster, past: &Past) -> Table {
         |slot| Row { title: Token::saying(text!("multi-paxos-board-slot")), number: Some(slot as u32), verdict: None };
     let column = |node| {
         let era = world.node(node).disk.log.promised.map(|ballot| number(world, ballot));
-        let queue = Shelf::new(ShelfForm::Plain, queue(world, past, node), 2);
+        let queue = Shelf::new(ShelfForm::Memory, queue(world, past, node), 2);
         Column {
             is_leader: leads(world, node),
             badge: Some(Token { era: era.or(Some(0)), ..Token::saying(text!("multi-paxos-board-round")) }),
@@ -80,7 +80,10 @@ pub fn draw(world: &Cluster, past: &Past) -> Table {
 }
 
 fn status(world: &Cluster, node: NodeId) -> Option<Text> {
+    let disk = &world.node(node).disk.log;
     Some(text!(match server(world, node)?.role {
+        _ if !disk.chosen_after_gap.is_empty() =>
+            return Some(text!("multi-paxos-board-lacks", slot = disk.first_open())),
         Role::Follower { .. } => "multi-paxos-board-follower",
         Role::Candidate(_) => "multi-paxos-board-candidate",
         Role::Leader(_) => "multi-paxos-leader",
@@ -152,19 +155,21 @@ fn person(past: &Past, client: NodeId) -> Person {
 
 /// What a client has waited for: each phase 1, and each phase 2 of its own order. Each takes a round trip, and forced writes.
 fn cost(during: &Past, client: NodeId) -> Text {
-    let (mut phases, mut forced) = (BTreeSet::new(), 0_usize);
-    for (node, write) in writes(during) {
-        match write {
-            slots::Write::Accept(_, slots::Proposal { entry, .. }) | slots::Write::Learn(_, entry)
-                if owner(entry) != Some(client) =>
-            {
-                continue;
+    let phases = during.iter().filter_map(|event| match event {
+        TraceEvent::Sent { message: Message::Slots(message), .. } => match message {
+            slots::Message::Prepare { ballot, .. } => Some((*ballot, None)),
+            slots::Message::Accept { slot, proposal } if owner(&proposal.entry) == Some(client) => {
+                Some((proposal.ballot, Some(slot)))
             }
-            slots::Write::Try(round) => drop(phases.insert((Ballot { round: *round, proposer: node }, None))),
-            slots::Write::Accept(slot, vote) => drop(phases.insert((vote.ballot, Some(slot)))),
-            slots::Write::Promise(_) | slots::Write::Learn(..) => {}
+            _ => None,
+        },
+        _ => None,
+    });
+    let forced = writes(during).filter(|(_, write)| match write {
+        slots::Write::Accept(_, slots::Proposal { entry, .. }) | slots::Write::Learn(_, entry) => {
+            owner(entry) == Some(client)
         }
-        forced += 1;
-    }
-    text!("multi-paxos-board-cost", rounds = phases.len(), writes = forced)
+        slots::Write::Try(_) | slots::Write::Promise(_) => true,
+    });
+    text!("multi-paxos-board-cost", rounds = BTreeSet::from_iter(phases).len(), writes = forced.count())
 }

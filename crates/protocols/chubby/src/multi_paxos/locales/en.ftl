@@ -149,6 +149,7 @@ multi-paxos-board-round = round
 multi-paxos-board-queue = queue
 multi-paxos-board-follower = follower
 multi-paxos-board-candidate = asking
+multi-paxos-board-lacks = needs slot { $slot }
 multi-paxos-board-is-idle = is getting hungry
 multi-paxos-board-is-waiting = is waiting
 multi-paxos-board-cost = cost: { $rounds } { $rounds ->

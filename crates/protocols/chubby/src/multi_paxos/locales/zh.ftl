@@ -149,6 +149,7 @@ multi-paxos-board-round = 轮次
 multi-paxos-board-queue = 队列
 multi-paxos-board-follower = 跟随者
 multi-paxos-board-candidate = 询问中
+multi-paxos-board-lacks = 缺槽位 { $slot }
 multi-paxos-board-is-idle = 有点饿了
 multi-paxos-board-is-waiting = 正在等待
 multi-paxos-board-cost = 往返 { $rounds } 次，写盘 { $writes } 次
