@@ -62,6 +62,7 @@ pub fn boards() -> Vec<AnyBoard> {
         AnyBoard::of::<raft_complete::RaftComplete>(),
         AnyBoard::of::<zookeeper::ZooKeeper>(),
         AnyBoard::of::<redis::Redlock>(),
+        AnyBoard::of::<multi_paxos::MultiPaxos>(),
     ]
 }
 

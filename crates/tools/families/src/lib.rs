@@ -27,6 +27,7 @@ pub const BOARDS: [&str; 17] = [
     "raft-complete",
     "zookeeper",
     "redlock",
+    "multi-paxos",
 ];
 
 /// The families' IDs, in order. The family `raft` is the package `quorum-raft` in `crates/protocols/raft`.
