@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 
 use super::{curriculum, file, lesson};
 
-pub const GAMES: [&str; 8] = [
+pub const GAMES: [&str; 12] = [
     "invent-paxos",
     "invent-raft",
     "invent-zab",

@@ -107,7 +107,7 @@ fn try_everything(arena: &dyn Arena) -> Result<usize, usize> {
 }
 
 fn compare_on_all_boards(levels: usize) {
-    assert_eq!(boards().len(), 17);
+    assert_eq!(boards().len(), 19);
     for board in boards() {
         let (games, dice, mut wins, mut proofs) = (games_on(board), &mut Dice(1), 0, 0);
         let all = std::iter::repeat_with(|| generated(&games[dice.below(games.len())], board, dice));

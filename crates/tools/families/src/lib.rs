@@ -8,7 +8,7 @@ use std::{
 const LIST: &str = include_str!("../../../protocols/all/Cargo.toml");
 
 /// The protocols that have a board. Each has a program for its games, `engine-board-ID`, in its family's package.
-pub const BOARDS: [&str; 17] = [
+pub const BOARDS: [&str; 19] = [
     "rpc",
     "paxos",
     "raft",

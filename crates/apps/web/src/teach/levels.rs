@@ -11,8 +11,9 @@ use crate::platform::{distinct, field_value};
 /// The verbs to choose from: the general ones, the game's verbs for people, and those that the run has already.
 pub fn offered_verbs<'a>(game: &'a Game, run: &'a BoardRun) -> Vec<&'a str> {
     let in_game = || game.steps.iter().filter_map(|step| step.level()).flat_map(|level| level.verbs.keys());
-    let is_general =
-        |word: &&str| !["request", "wait", "set-back", "set-ahead"].contains(word) || in_game().any(|verb| verb == word);
+    let is_general = |word: &&str| {
+        !["request", "wait", "set-back", "set-ahead"].contains(word) || in_game().any(|verb| verb == word)
+    };
     let names_person =
         |verb: &&String| verb.split(' ').nth(1).and_then(|it| it.parse().ok()).is_some_and(NodeId::is_client);
     let for_people = in_game().filter(names_person).filter(|verb| run.has_nodes_in(game, verb));
