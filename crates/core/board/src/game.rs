@@ -34,7 +34,7 @@ pub struct Opening {
     /// The moves with which the learner has won levels, by the level's ID.
     pub attacks: BTreeMap<String, Vec<String>>,
     /// Whether the first answer in each step was right, by the step's ID.
-    pub first_answers: BTreeMap<String, bool>,
+    pub first_answers: Vec<(String, bool)>,
     /// Whether it's graded work, in which the checker makes no moves, and doesn't judge a call.
     pub is_graded: bool,
 }
@@ -42,7 +42,7 @@ pub struct Opening {
 impl Opening {
     /// A game that isn't graded, and that has no work but `saved`.
     pub fn new(game: Game, saved: Saved) -> Self {
-        Self { game, saved, attacks: BTreeMap::new(), first_answers: BTreeMap::new(), is_graded: false }
+        Self { game, saved, attacks: BTreeMap::new(), first_answers: Vec::new(), is_graded: false }
     }
 }
 

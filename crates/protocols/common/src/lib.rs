@@ -19,6 +19,7 @@ pub mod replica;
 pub mod requests;
 pub mod service;
 pub mod session;
+mod small_map;
 pub mod tally;
 pub mod terms;
 pub mod vector_clock;
@@ -32,3 +33,4 @@ pub use quorum_checker::Searcher;
 #[cfg(feature = "jobs")]
 #[doc(hidden)]
 pub use quorum_jobs::Jobs;
+pub use small_map::SmallMap;

@@ -6,7 +6,7 @@
 //! linearization ("Testing for Linearizability", 2017).
 
 use std::{
-    collections::{BTreeMap, BTreeSet, VecDeque},
+    collections::{BTreeSet, VecDeque},
     iter,
     sync::Arc,
 };
@@ -18,7 +18,7 @@ use quorum_kernel::{
 };
 use serde::Serialize;
 
-use crate::property::Ghost;
+use crate::{SmallMap, property::Ghost};
 
 /// The most states to consider for one answer. Concurrent appends can have exponentially many results.
 const STATES_MAX: usize = 500;
@@ -27,13 +27,13 @@ const STATES_MAX: usize = 500;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SingleCopy<R> {
     /// Each client's unanswered requests, oldest first. Only the first one has started.
-    requests: BTreeMap<NodeId, VecDeque<R>>,
+    requests: SmallMap<NodeId, VecDeque<R>>,
     /// Each key's possible states.
-    keys: BTreeMap<Arc<str>, BTreeSet<KeyState>>,
+    keys: SmallMap<Arc<str>, BTreeSet<KeyState>>,
     /// The keys that had too many.
-    undecided: BTreeMap<Arc<str>, Undecided>,
+    undecided: SmallMap<Arc<str>, Undecided>,
     /// The answer to each client's last read.
-    last_reads: BTreeMap<NodeId, Option<Arc<str>>>,
+    last_reads: SmallMap<NodeId, Option<Arc<str>>>,
 }
 
 /// One possible state of a key.
@@ -41,16 +41,16 @@ pub struct SingleCopy<R> {
 struct KeyState {
     value: Option<Arc<str>>,
     /// The clients whose current request has already taken effect, and the answers that they have to get.
-    answers: BTreeMap<NodeId, KeyValueAnswer>,
+    answers: SmallMap<NodeId, KeyValueAnswer>,
     /// How many writes of each kind will never be answered, but can still take effect.
-    abandoned: BTreeMap<KeyValueVerb, u32>,
+    abandoned: SmallMap<KeyValueVerb, u32>,
 }
 
 /// A key that isn't checked, until a read or a put has it to itself. That call shows its value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Undecided {
     /// As in [`KeyState`], for any state that the key could be in.
-    abandoned: BTreeMap<KeyValueVerb, u32>,
+    abandoned: SmallMap<KeyValueVerb, u32>,
     /// The clients whose current request was in progress when another one ended.
     overlapped: BTreeSet<NodeId>,
 }
@@ -58,10 +58,10 @@ struct Undecided {
 impl<R> Default for SingleCopy<R> {
     fn default() -> Self {
         Self {
-            requests: BTreeMap::new(),
-            keys: BTreeMap::new(),
-            undecided: BTreeMap::new(),
-            last_reads: BTreeMap::new(),
+            requests: SmallMap::new(),
+            keys: SmallMap::new(),
+            undecided: SmallMap::new(),
+            last_reads: SmallMap::new(),
         }
     }
 }
@@ -109,7 +109,7 @@ impl<R: Clone> SingleCopy<R> {
                 let started = self.requests.iter().filter_map(|(other, requests)| {
                     Some((*other, key_value(P::meaning(*other, requests.front()?, None))?.0))
                 });
-                let started = started.compact_collect();
+                let started = started.collect();
                 self.requests.extend((!requests.is_empty()).then_some((*client, requests)));
                 match meaning? {
                     (call, Some(answer)) => return self.answer(*client, call, &answer, started),
@@ -164,14 +164,14 @@ impl<R: Clone> SingleCopy<R> {
         client: NodeId,
         call: KeyValueCall,
         answer: &KeyValueAnswer,
-        mut others: BTreeMap<NodeId, KeyValueCall>,
+        mut others: SmallMap<NodeId, KeyValueCall>,
     ) -> Option<Text> {
         if let KeyValueAnswer::Value(value) = answer {
             self.last_reads.insert(client, value.clone());
         }
         others.retain(|_, other| other.key == call.key);
         if self.undecided.contains_key(&call.key) {
-            self.try_to_resume(client, call, answer, others.into_keys().compact_collect());
+            self.try_to_resume(client, call, answer, others.keys().copied().compact_collect());
             return None;
         }
         let states = self.states(&call.key);
@@ -182,7 +182,7 @@ impl<R: Clone> SingleCopy<R> {
             considered += 1;
             if considered + queue.len() > STATES_MAX {
                 let mut undecided =
-                    Undecided { overlapped: others.into_keys().compact_collect(), ..Undecided::default() };
+                    Undecided { overlapped: others.keys().copied().compact_collect(), ..Undecided::default() };
                 for (verb, count) in std::mem::take(states).into_iter().flat_map(|state| state.abandoned) {
                     let most = undecided.abandoned.entry(verb).or_default();
                     *most = count.max(*most);
@@ -219,7 +219,7 @@ impl<R: Clone> SingleCopy<R> {
             (_, KeyValueAnswer::Value(value)) if is_alone => value.clone(),
             _ => return,
         };
-        let state = KeyState { value, answers: BTreeMap::new(), abandoned: std::mem::take(abandoned) };
+        let state = KeyState { value, answers: SmallMap::new(), abandoned: std::mem::take(abandoned) };
         self.undecided.remove(&call.key);
         self.states(&call.key).insert(state);
     }
@@ -227,7 +227,7 @@ impl<R: Clone> SingleCopy<R> {
 
 impl KeyState {
     /// The states after one more call has taken effect: one of `started`, or an abandoned one.
-    fn successors<'a>(&'a self, started: &'a BTreeMap<NodeId, KeyValueCall>) -> impl Iterator<Item = Self> + 'a {
+    fn successors<'a>(&'a self, started: &'a SmallMap<NodeId, KeyValueCall>) -> impl Iterator<Item = Self> + 'a {
         let waiting = started.iter().filter(|(client, _)| !self.answers.contains_key(client)).map(|(client, call)| {
             let mut next = self.clone();
             let answer = call.verb.apply(&mut next.value);

@@ -3,15 +3,13 @@
 //! That protocol passes the consensus protocol's inputs to [`Replica::step`]. Before its own step ends, it takes everything
 //! from [`Replica::next_executed`], answers its clients and sends them their events.
 
-use std::{
-    collections::{BTreeMap, VecDeque},
-    sync::Arc,
-};
+use std::{collections::VecDeque, sync::Arc};
 
 use quorum_kernel::{Effects, Embedding, Input, NodeId, Output, Protocol};
 use serde::Serialize;
 
 use crate::{
+    SmallMap,
     log::Index,
     service::{Consensus, Executed, Service},
     session::{Call, Serial},
@@ -55,7 +53,7 @@ pub struct Replica<H: Host> {
     pub log: <H::Log as Protocol>::State,
     /// The deadlines that this leader is timing, and whether each one has expired.
     #[serde(skip)]
-    timed: BTreeMap<DeadlineOf<H>, bool>,
+    timed: SmallMap<DeadlineOf<H>, bool>,
     /// Empty between two steps.
     #[serde(skip)]
     executed: VecDeque<Executed<ServiceOf<H>>>,
@@ -66,7 +64,7 @@ impl<H: Host> Replica<H> {
     pub fn boot(config: &H::Config, id: NodeId, empty: ServiceOf<H>, fx: &mut Effects<'_, H>) -> Self {
         let mut executed = VecDeque::new();
         let log = embed(fx, &mut executed, |fx| H::Log::start(H::log_config_of(config, id), id, empty, fx));
-        let mut replica = Self { id, log, timed: BTreeMap::new(), executed };
+        let mut replica = Self { id, log, timed: SmallMap::new(), executed };
         replica.time_deadlines(fx);
         replica
     }
@@ -158,10 +156,10 @@ impl<H: Host> Replica<H> {
             exists
         });
         for deadline in deadlines {
-            self.timed.entry(deadline.name).or_insert_with_key(|name| {
-                fx.set_timer(H::deadline_timer(name.clone()), deadline.ticks..=deadline.ticks);
-                false
-            });
+            if !self.timed.contains_key(&deadline.name) {
+                self.timed.insert(deadline.name.clone(), false);
+                fx.set_timer(H::deadline_timer(deadline.name), deadline.ticks..=deadline.ticks);
+            }
         }
     }
 }

@@ -6,12 +6,12 @@
 //!
 //! The sessions are part of the replicated state, so all servers agree on which commands are repetitions.
 
-use std::{collections::BTreeMap, fmt};
+use std::fmt;
 
 use quorum_kernel::NodeId;
 use serde::Serialize;
 
-use crate::machine::StateMachine;
+use crate::{SmallMap, machine::StateMachine};
 
 /// A client's serial number for a command. Later commands have higher numbers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -59,12 +59,12 @@ struct Session<A> {
 pub struct Sessions<M: StateMachine> {
     #[serde(rename = "store")]
     machine: M,
-    sessions: BTreeMap<NodeId, Session<M::Answer>>,
+    sessions: SmallMap<NodeId, Session<M::Answer>>,
 }
 
 impl<M: StateMachine> Default for Sessions<M> {
     fn default() -> Self {
-        Self { machine: M::default(), sessions: BTreeMap::new() }
+        Self { machine: M::default(), sessions: SmallMap::new() }
     }
 }
 

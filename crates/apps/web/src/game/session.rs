@@ -245,8 +245,11 @@ impl Connection {
         let step = linked_step.as_deref().or_else(|| Some(steps[progress.resume(&steps)?])).unwrap_or_default();
         let order = (self.storing == Storing::Practice).then(|| new_order(Difficulty::Medium));
         let saved = kept.unwrap_or_else(|| Saved { step: step.to_owned(), order, ..Saved::default() });
-        let mut opening =
-            Opening { first_answers: progress.first_answers, is_graded: self.is_graded, ..Opening::new(game, saved) };
+        let mut opening = Opening {
+            first_answers: progress.first_answers.into_iter().collect(),
+            is_graded: self.is_graded,
+            ..Opening::new(game, saved)
+        };
         for (step, work) in self.work.get().steps.into_iter().filter(|_| self.storing.has_progress()) {
             work.moves().into_iter().for_each(|moves| drop(opening.attacks.insert(step.clone(), moves)));
         }

@@ -1,9 +1,12 @@
 //! The coordinator. It collects votes, decides, and makes sure that every participant learns of a commit.
 
 use core::hash::{Hash, Hasher};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use quorum_common::session::{Call, Serial};
+use quorum_common::{
+    SmallMap,
+    session::{Call, Serial},
+};
 use quorum_kernel::{Input, NodeId};
 use serde::Serialize;
 
@@ -16,14 +19,14 @@ pub struct Coordinator {
     /// How many transactions it has started since it booted.
     pub begun: u32,
     /// Transactions in their first phase: it's still collecting votes.
-    pub collecting: BTreeMap<TxId, Collecting>,
+    pub collecting: SmallMap<TxId, Collecting>,
     /// Committed transactions, each with the participants that haven't acknowledged the commit.
-    pub committing: BTreeMap<TxId, BTreeSet<NodeId>>,
+    pub committing: SmallMap<TxId, BTreeSet<NodeId>>,
     /// Each client's newest finished request, and its answer. After a restart, only commits are known.
-    pub answered: BTreeMap<NodeId, (Serial, Outcome)>,
+    pub answered: SmallMap<NodeId, (Serial, Outcome)>,
     /// Like `committing`, if aborts are acknowledged.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub aborting: BTreeMap<TxId, BTreeSet<NodeId>>,
+    #[serde(skip_serializing_if = "SmallMap::is_empty")]
+    pub aborting: SmallMap<TxId, BTreeSet<NodeId>>,
 }
 
 /// An empty `aborting` doesn't count, so that runs with presumed abort keep their digests.
@@ -41,7 +44,7 @@ pub struct Collecting {
     /// The participants that have voted yes. After a pre-commit, those that have confirmed it.
     pub yes: BTreeSet<NodeId>,
     /// In an audit: the balances read so far.
-    pub read: BTreeMap<NodeId, i64>,
+    pub read: SmallMap<NodeId, i64>,
     /// Whether it started, or made progress, after the vote timer was set. It then gets another round before it times
     /// out.
     #[serde(skip)]
@@ -50,7 +53,7 @@ pub struct Collecting {
 
 impl Collecting {
     fn new(call: Call<Request>, is_new: bool) -> Self {
-        Self { call, yes: BTreeSet::new(), read: BTreeMap::new(), is_new }
+        Self { call, yes: BTreeSet::new(), read: SmallMap::new(), is_new }
     }
 }
 
@@ -64,7 +67,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         for (client, serial) in self.disk().commits().collect::<Vec<_>>() {
             self.remember(client, serial, Outcome::Committed);
         }
-        for record in Vec::from_iter(self.disk().newest_records().into_values().cloned()) {
+        for record in Vec::from_iter(self.disk().newest_records().values().copied().cloned()) {
             match record {
                 Record::Commit { tx, call } => {
                     self.fx.note(Note::Decided { tx, decision: Decision::Commit });
@@ -162,7 +165,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     fn begin(&mut self, call: Call<Request>) {
         self.state.begun += 1;
         let tx = TxId { boot: self.disk().boots, number: self.state.begun };
-        assert!(self.state.committing.last_key_value().is_none_or(|(last, _)| *last < tx), "transaction IDs increase");
+        assert!(self.state.committing.last().is_none_or(|(last, _)| *last < tx), "transaction IDs increase");
         // All transactions share one vote timer. If it's already running, this transaction gets another round.
         let is_new = !self.state.collecting.is_empty();
         if !is_new {
@@ -353,7 +356,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     /// Announces decisions again to every participant that hasn't acknowledged them.
     fn resend_decisions(&mut self) {
         for (open, decision) in [(&self.state.committing, Decision::Commit), (&self.state.aborting, Decision::Abort)] {
-            for (tx, missing) in open {
+            for (tx, missing) in open.iter() {
                 missing.iter().for_each(|node| self.fx.send(*node, Message::decided(*tx, decision)));
             }
         }

@@ -3,9 +3,10 @@
 //! Records are forced where the papers force them. A crash can lose the other ones, together with all unforced
 //! records after them.
 
-use std::collections::BTreeMap;
-
-use quorum_common::session::{Call, Serial, is_zero};
+use quorum_common::{
+    SmallMap,
+    session::{Call, Serial, is_zero},
+};
 use quorum_kernel::{NodeId, SharedVec, inspect::newest};
 use serde::Serialize;
 
@@ -24,15 +25,15 @@ pub struct Disk {
     #[serde(serialize_with = "newest")]
     pub log: SharedVec<Record>,
     /// On a participant: transactions that it voted yes on, and whose outcome it doesn't know.
-    pub in_doubt: BTreeMap<TxId, Prepared>,
+    pub in_doubt: SmallMap<TxId, Prepared>,
     /// On a participant: the outcome of every finished transaction. It isn't shown, because the log has the same
     /// information.
     #[serde(skip)]
-    pub ended: BTreeMap<TxId, Decision>,
+    pub ended: SmallMap<TxId, Decision>,
     /// On a participant: the sum of all committed changes to its account.
     pub committed_change: i64,
     /// On the coordinator: commits without an end record.
-    pub committing: BTreeMap<TxId, Transfer>,
+    pub committing: SmallMap<TxId, Transfer>,
 }
 
 /// A log record. Each one is a change to the disk.
@@ -123,7 +124,7 @@ impl Disk {
     }
 
     /// Each transaction's newest record.
-    pub fn newest_records(&self) -> BTreeMap<TxId, &Record> {
+    pub fn newest_records(&self) -> SmallMap<TxId, &Record> {
         self.log.iter().filter_map(|record| Some((record.transaction()?, record))).collect()
     }
 

@@ -31,7 +31,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
 
     /// Tries the waiting requests again, oldest first. If the lock has a new holder, they're compared with that one.
     pub(super) fn retry_waiting(&mut self) {
-        for request in std::mem::take(&mut self.state.waiting).into_values() {
+        for (_, request) in std::mem::take(&mut self.state.waiting) {
             self.message(COORDINATOR, request);
         }
     }

@@ -1,8 +1,9 @@
 //! A participant. It stores one account, votes, and carries out the decision.
 
 use core::hash::{Hash, Hasher};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+use quorum_common::SmallMap;
 use quorum_kernel::{Input, NodeId};
 use serde::Serialize;
 
@@ -17,12 +18,12 @@ use crate::Handler;
 pub struct Participant {
     /// Transactions whose outcome it has asked for since it started, each with the servers that answered that they're
     /// in doubt too.
-    pub asked: BTreeMap<TxId, BTreeSet<NodeId>>,
+    pub asked: SmallMap<TxId, BTreeSet<NodeId>>,
     /// The audits that hold a read lock on the account.
     pub readers: BTreeSet<TxId>,
     /// The requests that wait for the lock.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub waiting: BTreeMap<TxId, Message>,
+    #[serde(skip_serializing_if = "SmallMap::is_empty")]
+    pub waiting: SmallMap<TxId, Message>,
 }
 
 /// An empty line doesn't count, so that runs without waiting keep their digests.

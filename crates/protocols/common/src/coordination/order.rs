@@ -1,9 +1,9 @@
 //! Linearizability, for a service that numbers its changes.
 
-use std::collections::BTreeMap;
-
 use quorum_kernel::NodeId;
 use serde::Serialize;
+
+use crate::SmallMap;
 
 /// Checks that the numbers in a service's answers, such as revisions, respect real time: a call that starts after another
 /// one was answered can't take effect before it. If all servers also agree on the numbered changes, the calls are
@@ -13,7 +13,7 @@ pub struct RealTimeOrder {
     /// The highest number in any answer.
     newest: u64,
     /// What that was when each client's current call started.
-    at_start: BTreeMap<NodeId, u64>,
+    at_start: SmallMap<NodeId, u64>,
 }
 
 impl RealTimeOrder {

@@ -1,8 +1,9 @@
 //! What Raft replicates: the store and the leases.
 
-use std::{collections::BTreeMap, fmt};
+use std::fmt;
 
 use quorum_common::{
+    SmallMap,
     coordination::SessionId,
     log::Log,
     service::{Deadline, Service},
@@ -107,16 +108,16 @@ pub struct Database {
     #[serde(flatten)]
     pub store: Store,
     /// Each lease's time to live.
-    pub leases: BTreeMap<SessionId, u32>,
+    pub leases: SmallMap<SessionId, u32>,
     /// Each client's newest call.
     #[serde(skip)]
-    serials: BTreeMap<NodeId, Serial>,
+    serials: SmallMap<NodeId, Serial>,
     /// All calls of clients.
     #[serde(skip)]
     executed: Log<(NodeId, Serial)>,
     /// The number of each client's newest lease.
     #[serde(skip)]
-    granted: BTreeMap<NodeId, u32>,
+    granted: SmallMap<NodeId, u32>,
     #[serde(skip)]
     compaction_drops_delete: bool,
 }

@@ -22,7 +22,7 @@ impl Handler<'_, '_, Etcd, Server> {
         if !std::mem::replace(&mut self.state.is_lessor, is_lessor) && is_lessor && !self.config.bugs.stale_lessor {
             self.fx.rule("lease");
             let grace = 2 * self.config.raft.raft.election.end();
-            for (lease, ttl) in &self.state.replica.service().leases {
+            for (lease, ttl) in self.state.replica.service().leases.iter() {
                 self.fx.set_timer(Timer::Lease(*lease), ttl + grace..=ttl + grace);
             }
         }

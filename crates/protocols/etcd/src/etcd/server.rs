@@ -1,8 +1,9 @@
 //! A server: it passes calls to the leader, answers its own clients, and sends them their watches' events.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 use quorum_common::{
+    SmallMap,
     log::Index,
     replica::Replica,
     service::Executed,
@@ -23,7 +24,7 @@ use crate::Handler;
 impl Server {
     pub(super) fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Etcd>) -> Self {
         let replica = Replica::boot(config, id, Database::new(config.bugs.compaction_drops_delete), fx);
-        let mut server = Self { replica, pending: BTreeMap::new(), watchers: Vec::new(), is_lessor: false };
+        let mut server = Self { replica, pending: SmallMap::new(), watchers: Vec::new(), is_lessor: false };
         Handler { config, id, state: &mut server, fx }.take_executed();
         server
     }
@@ -110,7 +111,7 @@ impl Handler<'_, '_, Etcd, Server> {
     fn forward_pending(&mut self) {
         let Server { replica, pending, .. } = &mut *self.state;
         let Some(leader) = replica.leader() else { return };
-        for (&client, pending) in pending {
+        for (&client, pending) in pending.iter_mut() {
             let is_read = pending.command.as_read().is_some();
             if pending.read_index.is_some() || pending.sent_to.is_some_and(|told| told == leader || !is_read) {
                 continue;

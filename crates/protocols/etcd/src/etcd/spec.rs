@@ -1,8 +1,9 @@
 //! What etcd guarantees.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use quorum_common::{
+    SmallMap,
     coordination::{RealTimeOrder, counter},
     log::{self, Index, Log},
     property::{self, always, notes, of_state, property},
@@ -34,9 +35,9 @@ pub struct Facts {
     #[serde(serialize_with = "log::newest")]
     changes: Log<Event>,
     /// Each client's watches, with the first revision that they haven't seen.
-    watches: BTreeMap<NodeId, BTreeMap<u32, (Word, Revision)>>,
+    watches: SmallMap<NodeId, SmallMap<u32, (Word, Revision)>>,
     #[serde(skip)]
-    calls: BTreeMap<NodeId, OpenCall>,
+    calls: SmallMap<NodeId, OpenCall>,
 }
 
 /// A client's latest call, with the answers that the properties' own database could have given since it began.
@@ -147,7 +148,7 @@ fn record_changes(ghost: &mut Shared<Ghost>, happened: &[TraceEvent<Etcd>]) {
             let Facts { database, changes, calls, .. } = &mut ***ghost;
             let finished = database.execute(&Call { client, serial, command: command.clone() }, &mut events);
             events.into_iter().for_each(|event| changes.push(event));
-            for (caller, call) in calls {
+            for (caller, call) in calls.iter_mut() {
                 call.answers.extend(match (&call.read, &finished) {
                     (Some(txn), _) => Some(database.query(txn)),
                     (_, Some(Finished::Applied(answer))) if (*caller, call.serial) == (client, serial) => {

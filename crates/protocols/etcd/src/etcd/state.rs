@@ -1,8 +1,9 @@
 //! What nodes keep in memory.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use quorum_common::{
+    SmallMap,
     coordination::{self, SessionId, counter::Increment},
     log::Index,
     replica::Replica,
@@ -31,7 +32,7 @@ pub struct Server {
     #[serde(flatten)]
     pub replica: Replica<Etcd>,
     /// The call that each client is waiting for.
-    pub pending: BTreeMap<NodeId, Pending>,
+    pub pending: SmallMap<NodeId, Pending>,
     pub watchers: Vec<Watcher>,
     /// Whether it leads, and has applied an entry from its own term.
     #[serde(skip)]

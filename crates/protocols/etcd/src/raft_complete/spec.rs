@@ -1,8 +1,7 @@
 //! The safety properties. Quotations are from figure 3 of the Raft paper.
 
-use std::collections::BTreeMap;
-
 use quorum_common::{
+    SmallMap,
     linearizable::{self, SingleCopy},
     log::Log,
     property::{self, always, notes, property},
@@ -27,14 +26,14 @@ use super::{
 /// What the properties remember about a run. Each has its own copy, and uses only some of the fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Facts {
-    leaders: BTreeMap<Term, NodeId>,
+    leaders: SmallMap<Term, NodeId>,
     /// The entries that were applied, each with the term in which that first happened.
     committed: Log<(Entry<Configured<Store>>, Term)>,
     pub(super) copy: SingleCopy<Request>,
     pub(super) calm: Calm,
     /// The last configuration that was applied, and the serial number of each client's last change.
     configuration: Option<Configuration>,
-    changes: BTreeMap<NodeId, Serial>,
+    changes: SmallMap<NodeId, Serial>,
 }
 
 type Ghost = property::Ghost<Facts>;

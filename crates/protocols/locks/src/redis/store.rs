@@ -1,8 +1,9 @@
 //! The keys of one Redis server, as a pure state machine with the few commands that locks need. Each command is atomic.
 //! The store has no clock: an entry only says how long it lives, and `server.rs` runs the timer.
 
-use std::{collections::BTreeMap, fmt};
+use std::fmt;
 
+use quorum_common::SmallMap;
 use quorum_kernel::{LabelText, NodeId};
 use serde::Serialize;
 
@@ -70,7 +71,7 @@ pub struct Entry {
 
 /// The keys of one Redis server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Store(BTreeMap<Key, Entry>);
+pub struct Store(SmallMap<Key, Entry>);
 
 impl Store {
     /// `SET key value [NX] [PX px]`: sets a key. With `nx`, it only does so if the key doesn't exist. Returns whether

@@ -1,9 +1,9 @@
 //! The parts of the early drafts in the lesson `invent-ring` that the correct protocol doesn't have. Each belongs to a
 //! buggy variant.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
-use quorum_common::session::Serial;
+use quorum_common::{SmallMap, session::Serial};
 use quorum_kernel::NodeId;
 
 use super::{
@@ -49,7 +49,7 @@ impl Handler<'_, '_, HashRing, ()> {
     /// Sends the keys that it's about to delete to their new owners. Nothing confirms that they arrive.
     pub(super) fn send_dropped_keys(&mut self, view: View, keys: &[Arc<str>]) {
         let (places, before) = (&self.config.places, self.view().members);
-        let mut copies: BTreeMap<NodeId, Vec<KeyCopy>> = BTreeMap::new();
+        let mut copies: SmallMap<NodeId, Vec<KeyCopy>> = SmallMap::new();
         for (key, item) in self.disk().items.iter().filter(|(key, _)| keys.contains(key)) {
             let had: Nodes = places.owners(before, key).into_iter().collect();
             for owner in view.owners(places, key).minus(had).iter() {

@@ -1,11 +1,11 @@
 //! Computes a key's owners from the key and the members, so that every node with the same view gets the same answer.
 
 use std::{
-    collections::BTreeMap,
     fmt,
     sync::{Arc, OnceLock},
 };
 
+use quorum_common::SmallMap;
 use quorum_hashing::{Maglev, Member, Members, Modulo, Placement as Owners, Point, Ranked, Rendezvous, Ring};
 use quorum_kernel::NodeId;
 
@@ -253,7 +253,7 @@ impl Places {
     }
 
     fn moves_on_ring(&self, before: Nodes, after: Nodes) -> Vec<(NodeId, Nodes)> {
-        let mut moves: BTreeMap<NodeId, Nodes> = BTreeMap::new();
+        let mut moves: SmallMap<NodeId, Nodes> = SmallMap::new();
         // Between two neighboring points of all members, before and after, every position has the same owners.
         for point in self.points(before).iter().chain(self.points(after)) {
             let had: Nodes = self.owners_at(before, point.at).into_iter().collect();

@@ -1,8 +1,9 @@
 //! Who belongs to the cluster, and how that gets into the log.
 
-use std::{collections::BTreeMap, fmt};
+use std::fmt;
 
 use quorum_common::{
+    SmallMap,
     service::{Never, Service},
     session::{Call, Serial},
     voters::{Servers, Voters},
@@ -100,7 +101,7 @@ pub struct Configured<S> {
     pub configuration: Configuration,
     /// The serial number of each client's last change (§6.3).
     #[serde(skip)]
-    pub changes: BTreeMap<NodeId, Serial>,
+    pub changes: SmallMap<NodeId, Serial>,
     #[serde(flatten)]
     pub service: S,
 }

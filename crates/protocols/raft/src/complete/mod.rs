@@ -37,9 +37,10 @@ mod snapshot;
 mod state;
 mod transfer;
 
-use std::{collections::BTreeMap, marker::PhantomData, sync::Arc};
+use std::{marker::PhantomData, sync::Arc};
 
 use quorum_common::{
+    SmallMap,
     log::Index,
     service::{Consensus, Executed, Never, Service},
     session::{Call, Serial},
@@ -106,7 +107,7 @@ impl<S: Service> Consensus for Complete<S> {
 
     fn start(config: &Config, id: NodeId, empty: S, fx: &mut Effects<'_, Self>) -> Server<S> {
         let mut server =
-            Server::new(Configured { configuration: config.first, changes: BTreeMap::new(), service: empty });
+            Server::new(Configured { configuration: config.first, changes: SmallMap::new(), service: empty });
         Handler { config, id, state: &mut server, fx }.start();
         server
     }

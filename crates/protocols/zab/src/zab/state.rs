@@ -1,9 +1,9 @@
 //! The nodes' memory: a server's role, and the transactions it has delivered.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use quorum_common::service::Service;
-use quorum_kernel::{CompactCollect, NodeId};
+use quorum_common::{SmallMap, service::Service};
+use quorum_kernel::NodeId;
 use serde::Serialize;
 
 use super::{
@@ -84,11 +84,11 @@ impl<S: Service> Role<S> {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Looking {
     /// The votes of its round, including its own.
-    pub votes: BTreeMap<NodeId, Vote>,
+    pub votes: SmallMap<NodeId, Vote>,
     /// The votes of servers that already follow or lead.
-    pub settled: BTreeMap<NodeId, SettledVote>,
+    pub settled: SmallMap<NodeId, SettledVote>,
     /// The servers that already want to follow this one, each with the latest epoch that it has accepted.
-    pub waiting_followers: BTreeMap<NodeId, Epoch>,
+    pub waiting_followers: SmallMap<NodeId, Epoch>,
     /// The servers that may have missed its vote, because the connection was lost.
     pub missed_vote: BTreeSet<NodeId>,
 }
@@ -132,7 +132,7 @@ pub enum FollowerPhase<S: Service> {
 pub struct Leading {
     pub phase: LeaderPhase,
     /// Its followers, and how far each has got.
-    pub learners: BTreeMap<NodeId, Learner>,
+    pub learners: SmallMap<NodeId, Learner>,
     /// The followers that it has heard from since its last check for a quorum.
     pub heard: BTreeSet<NodeId>,
 }
@@ -173,11 +173,11 @@ pub enum Learner {
 
 impl Leading {
     /// A leader that has just been elected. Some servers may already want to follow it.
-    pub fn new(waiting_followers: BTreeMap<NodeId, Epoch>) -> Self {
+    pub fn new(waiting_followers: SmallMap<NodeId, Epoch>) -> Self {
         let informed = |(id, accepted_epoch)| (id, Learner::Informed { accepted_epoch });
         Self {
             phase: LeaderPhase::Discovery,
-            learners: waiting_followers.into_iter().map(informed).compact_collect(),
+            learners: waiting_followers.into_iter().map(informed).collect(),
             heard: BTreeSet::new(),
         }
     }

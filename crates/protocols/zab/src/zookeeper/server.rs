@@ -1,12 +1,13 @@
 //! A server of the ensemble: its clients' connections and watches, and what the leader does for all sessions (§4.4).
 
 use std::{
-    collections::{BTreeMap, BTreeSet, VecDeque},
+    collections::{BTreeSet, VecDeque},
     mem,
     sync::Arc,
 };
 
 use quorum_common::{
+    SmallMap,
     coordination::SessionId,
     log::Index,
     replica::Replica,
@@ -31,10 +32,10 @@ use crate::Handler;
 pub struct Server {
     #[serde(flatten)]
     pub replica: Replica<ZooKeeper>,
-    pub clients: BTreeMap<NodeId, Connection>,
+    pub clients: SmallMap<NodeId, Connection>,
     /// On the leader: each session's newest [attempt](ConnectionId::attempt).
     #[serde(skip)]
-    newest: BTreeMap<SessionId, u32>,
+    newest: SmallMap<SessionId, u32>,
     /// On the leader: the syncs that wait for its proposals, oldest first.
     #[serde(skip)]
     syncs: VecDeque<WaitingSync>,
@@ -77,7 +78,7 @@ impl Server {
         let mut replica = Replica::boot(config, id, Tree::new(config.bugs.creates_after_close), fx);
         // A single server delivers its history at once, and has no clients yet.
         while replica.next_executed().is_some() {}
-        Self { replica, clients: BTreeMap::new(), newest: BTreeMap::new(), syncs: VecDeque::new() }
+        Self { replica, clients: SmallMap::new(), newest: SmallMap::new(), syncs: VecDeque::new() }
     }
 
     pub fn tree(&self) -> &Tree {
@@ -132,7 +133,7 @@ impl Handler<'_, '_, ZooKeeper, Server> {
     /// A server without a leader can't know how stale it is, so its clients have to find another one.
     fn stop_serving(&mut self) {
         self.fx.rule("log");
-        mem::take(&mut self.state.clients).into_keys().for_each(|client| self.fx.close(client));
+        mem::take(&mut self.state.clients).keys().for_each(|client| self.fx.close(*client));
         self.state.newest.clear();
         self.state.syncs.clear();
     }
@@ -278,7 +279,7 @@ impl Handler<'_, '_, ZooKeeper, Server> {
         self.fx.rule("apply");
         let Executed { client: caller, answer: Applied { outcome, position, ended }, .. } = executed;
         self.state.newest.retain(|session, _| Some(*session) != ended);
-        self.state.clients.retain(|&client, connection| {
+        self.state.clients.retain_mut(|&client, connection| {
             if connection.joins_after.is_some() {
                 return true;
             }

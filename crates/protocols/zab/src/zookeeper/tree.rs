@@ -1,14 +1,14 @@
 //! The replicated state: znodes and open sessions (§2.1).
 
-use std::{collections::BTreeMap, fmt, sync::Arc};
+use std::{fmt, sync::Arc};
 
 use quorum_common::{
+    SmallMap,
     coordination::SessionId,
     log::Index,
     service::{Deadline, Service},
     session::Call,
 };
-use quorum_kernel::CompactCollect;
 use serde::Serialize;
 
 use super::api::{Change, Event, Failure, Op, Outcome, Path, Queue, Watch, Watched};
@@ -76,9 +76,9 @@ pub struct Znode {
 /// One server's copy of the znodes and sessions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Tree {
-    pub znodes: BTreeMap<Path, Znode>,
+    pub znodes: SmallMap<Path, Znode>,
     /// The open sessions, each with its timeout.
-    pub sessions: BTreeMap<SessionId, u32>,
+    pub sessions: SmallMap<SessionId, u32>,
     /// How many transactions it has executed.
     #[serde(skip)]
     pub position: Index,
@@ -91,11 +91,7 @@ impl Tree {
     /// The tree before the first transaction.
     pub fn new(creates_after_close: bool) -> Self {
         let paths = Queue::ALL.map(Queue::path).into_iter().chain([Path::root()]);
-        Self {
-            znodes: paths.map(|path| (path, Znode::default())).compact_collect(),
-            creates_after_close,
-            ..Self::default()
-        }
+        Self { znodes: paths.map(|path| (path, Znode::default())).collect(), creates_after_close, ..Self::default() }
     }
 
     pub fn is_open(&self, session: SessionId) -> bool {

@@ -101,7 +101,7 @@ pub fn blocked(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (NodeId, T
 }
 
 pub fn one_decision(ghost: &Ghost, _: &World<TwoPhaseCommit>) -> Text {
-    match ghost.first.last_key_value() {
+    match ghost.first.last() {
         None => text!("tpc-nothing-decided"),
         Some((tx, (_, what))) => text!("tpc-decided-same", count = ghost.first.len(), tx, decision = decision(*what)),
     }
@@ -115,7 +115,7 @@ pub fn no_reversal(ghost: &Ghost, _: &World<TwoPhaseCommit>) -> Text {
 }
 
 pub fn needs_every_yes(ghost: &Ghost, _: &World<TwoPhaseCommit>) -> Text {
-    match ghost.open.last_key_value() {
+    match ghost.open.last() {
         None => text!("tpc-nothing-begun"),
         Some((tx, _)) => {
             let yes = ghost.yes.get(tx).into_iter().flatten();

@@ -1,9 +1,9 @@
 //! Ghost state: what the properties remember about a run. Nodes can't see it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use quorum_common::{
-    property,
+    SmallMap, property,
     session::{Call, Serial},
 };
 use quorum_kernel::NodeId;
@@ -18,18 +18,18 @@ pub type Ghost = property::Ghost<Facts>;
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Facts {
     /// The first decision on each transaction, and the server that made it (AC1).
-    pub first: BTreeMap<TxId, (NodeId, Decision)>,
+    pub first: SmallMap<TxId, (NodeId, Decision)>,
     /// Every server's decision on each transaction (AC2).
-    pub each: BTreeMap<(TxId, NodeId), Decision>,
+    pub each: SmallMap<(TxId, NodeId), Decision>,
     /// The participants that voted yes (AC3).
-    pub yes: BTreeMap<TxId, BTreeSet<NodeId>>,
+    pub yes: SmallMap<TxId, BTreeSet<NodeId>>,
     /// For AC3, the request behind each transaction. For AC4, only the unfinished transactions without a failure so
     /// far.
-    pub open: BTreeMap<TxId, Call<Transfer>>,
+    pub open: SmallMap<TxId, Call<Transfer>>,
     /// Each client's latest request, as last attempted by the coordinator.
-    pub attempts: BTreeMap<NodeId, Attempt>,
+    pub attempts: SmallMap<NodeId, Attempt>,
     /// Each client's latest request that it was told is aborted.
-    pub refused: BTreeMap<NodeId, Serial>,
+    pub refused: SmallMap<NodeId, Serial>,
     /// 1 once a transaction has been committed.
     pub commits: u32,
 }

@@ -120,7 +120,7 @@ impl Inspect for TwoPhaseCommit {
     }
 
     fn keeps(disk: &Disk) -> Text {
-        match (disk.boots, disk.in_doubt.first_key_value(), disk.committing.first_key_value()) {
+        match (disk.boots, disk.in_doubt.first(), disk.committing.first()) {
             (0, Some((tx, _)), _) => text!("tpc-keeps-doubt", balance = disk.balance(), tx),
             (0, None, _) => text!("tpc-keeps-balance", balance = disk.balance()),
             (_, _, Some((tx, _))) => text!("tpc-keeps-commit", tx),
@@ -172,7 +172,7 @@ impl Inspect for TwoPhaseCommit {
 }
 
 fn coordinator_face(coordinator: &Coordinator) -> Face {
-    let (tone, caption) = match (coordinator.collecting.first_key_value(), coordinator.committing.first_key_value()) {
+    let (tone, caption) = match (coordinator.collecting.first(), coordinator.committing.first()) {
         (Some((tx, audit)), _) if audit.call.command == Request::Audit => {
             (Tone::Ask, text!("tpc-audits", tx, read = audit.read.len()))
         }
@@ -187,7 +187,7 @@ fn coordinator_face(coordinator: &Coordinator) -> Face {
 
 fn participant_face(id: NodeId, participant: &Participant, disk: &Disk) -> Face {
     let account = Account::of(id).map_or(String::new(), |account| account.to_string());
-    let (icon, tone, caption) = match disk.in_doubt.first_key_value() {
+    let (icon, tone, caption) = match disk.in_doubt.first() {
         None => match participant.readers.first() {
             Some(tx) => (Icon::Locked, Tone::Calm, text!("tpc-read-locked", tx)),
             None => (Icon::Follower, Tone::Calm, text!("tpc-participant", account)),

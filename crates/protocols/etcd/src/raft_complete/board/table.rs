@@ -1,10 +1,11 @@
 //! The ends of the logs side by side, below each server's store and its voters. The store is a ticket shop: `put` sets a
 //! price, and `append` buys one ticket per character.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use quorum_board::table::{Cell, Column, Exhibit, Lease, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_common::{
+    SmallMap,
     linearizable::SingleCopy,
     log::Index,
     machine::{self, Command},
@@ -41,8 +42,8 @@ fn requests(past: &Past) -> impl Iterator<Item = (NodeId, &Request)> {
 }
 
 /// The keys that people have written. One that counts tickets has its buyer, and how many they've asked for.
-fn keys(past: &Past) -> BTreeMap<&str, Option<(NodeId, usize)>> {
-    let mut keys = BTreeMap::new();
+fn keys(past: &Past) -> SmallMap<&str, Option<(NodeId, usize)>> {
+    let mut keys = SmallMap::new();
     for (client, request) in requests(past) {
         match request {
             Request::Store(Command::Append { key, value }) => {

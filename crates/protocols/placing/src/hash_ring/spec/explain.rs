@@ -1,10 +1,8 @@
 //! Shared queries about the state of a world, and the texts that explain why a property is true or false.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    sync::Arc,
-};
+use std::{collections::BTreeSet, sync::Arc};
 
+use quorum_common::SmallMap;
 use quorum_kernel::{Arg, NodeId, Status, Text, World, text};
 
 use crate::hash_ring::{
@@ -58,7 +56,7 @@ pub fn under_replicated<'a>(ghost: &'a Ghost, world: &World<HashRing>) -> Option
 /// A key for which two views would accept a write at this moment, each with a quorum of its own.
 pub fn accepted_twice(world: &World<HashRing>) -> Option<(Arc<str>, View, View)> {
     let config = world.config();
-    let mut views: BTreeMap<Epoch, (View, Nodes)> = BTreeMap::new();
+    let mut views: SmallMap<Epoch, (View, Nodes)> = SmallMap::new();
     // A node that was forced to leave only does harm if it wasn't dead after all.
     let is_gone = |node: NodeId| newest(world).dead.has(node) && world.node(node).status == Status::Down;
     for (node, disk) in stores(world).filter(|(node, _)| !is_gone(*node)) {

@@ -1,8 +1,8 @@
 //! Ghost state: what the properties remember about a run. Nodes can't see it.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
-use quorum_common::property;
+use quorum_common::{SmallMap, property};
 use quorum_kernel::NodeId;
 use serde::Serialize;
 
@@ -15,10 +15,10 @@ pub type Ghost = property::Ghost<Facts>;
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Facts {
     /// Each key's newest version that a client has read or written.
-    pub acknowledged: BTreeMap<Arc<str>, Version>,
+    pub acknowledged: SmallMap<Arc<str>, Version>,
     /// For each client with a request in progress: the newest acknowledged version of its key when the request started.
     /// No older answer is correct.
-    pub floors: BTreeMap<NodeId, Option<Version>>,
+    pub floors: SmallMap<NodeId, Option<Version>>,
     /// How many keys have been handed over.
     pub moved: u32,
 }

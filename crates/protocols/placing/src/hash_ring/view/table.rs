@@ -1,9 +1,10 @@
 //! The ring as a table. Until a client reads or writes a key, there's only the ring with its sample keys. From then on,
 //! each server has a column, and each key has a row.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
+use quorum_common::SmallMap;
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::{cards::token, dynamo, sample};
@@ -135,11 +136,11 @@ fn written_item<'a>(write: &'a Write, wanted: &str) -> Option<&'a Item> {
 }
 
 /// How each person's latest request has ended, if it was a read or a write.
-fn endings(past: &[TraceEvent<HashRing>]) -> BTreeMap<NodeId, Ending> {
-    let mut endings = BTreeMap::new();
-    let mut saved: BTreeMap<&str, Item> = BTreeMap::new();
+fn endings(past: &[TraceEvent<HashRing>]) -> SmallMap<NodeId, Ending> {
+    let mut endings = SmallMap::new();
+    let mut saved: SmallMap<&str, Item> = SmallMap::new();
     // Each person's latest request, and the value that was saved when it began.
-    let mut begun: BTreeMap<NodeId, (&Request, Option<Item>)> = BTreeMap::new();
+    let mut begun: SmallMap<NodeId, (&Request, Option<Item>)> = SmallMap::new();
     // The values that a later write has replaced, although its version is lower.
     let mut replaced = Vec::new();
     let mut finished = None;

@@ -2,10 +2,11 @@
 //!
 //! The store is drawn as a bank account: `put pizza -20` is a pizza that costs $20.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
 use quorum_common::{
+    SmallMap,
     machine::Command,
     property::{notes, notes_of},
 };
@@ -58,14 +59,14 @@ fn token(txn: &Txn) -> Token {
 /// What the servers have done with the changes so far.
 struct Record<'a> {
     /// All changes that were broadcast. In a draft, two of them can have the same ID.
-    broadcast: BTreeMap<Zxid, Vec<&'a Txn>>,
+    broadcast: SmallMap<Zxid, Vec<&'a Txn>>,
     /// Each delivery, with its server.
     delivered: Vec<(NodeId, &'a Txn)>,
 }
 
 impl<'a> Record<'a> {
     fn of(past: &'a [TraceEvent<Zab>]) -> Self {
-        let mut record = Self { broadcast: BTreeMap::new(), delivered: Vec::new() };
+        let mut record = Self { broadcast: SmallMap::new(), delivered: Vec::new() };
         for (node, note) in notes(past) {
             match note {
                 Note::Broadcast { txn, .. } => record.broadcast.entry(txn.zxid).or_default().push(txn),

@@ -4,11 +4,11 @@ mod connection;
 mod recipes;
 
 use std::{
-    collections::{BTreeMap, BTreeSet, VecDeque},
+    collections::{BTreeSet, VecDeque},
     sync::Arc,
 };
 
-use quorum_common::{coordination::counter::Increment, log::Index};
+use quorum_common::{SmallMap, coordination::counter::Increment, log::Index};
 use quorum_kernel::{Effects, Input, NodeId};
 use serde::Serialize;
 
@@ -36,9 +36,9 @@ pub struct Client {
     pub seen: Index,
     pub watches: BTreeSet<Watch>,
     /// The queues in which it thinks it's first, each with its znode.
-    pub held: BTreeMap<Queue, Path>,
+    pub held: SmallMap<Queue, Path>,
     /// The data that it has last read from each znode, outside of the recipes.
-    pub read: BTreeMap<Path, Arc<str>>,
+    pub read: SmallMap<Path, Arc<str>>,
     /// How many events it has received.
     pub events: u32,
     #[serde(skip)]
@@ -108,8 +108,8 @@ impl Client {
             connection: None,
             seen: 0,
             watches: BTreeSet::new(),
-            held: BTreeMap::new(),
-            read: BTreeMap::new(),
+            held: SmallMap::new(),
+            read: SmallMap::new(),
             events: 0,
             answers: 0,
             last_answer: None,

@@ -233,7 +233,8 @@ impl Handler<'_, '_, ZooKeeper, Client> {
     /// Leaves the queue, and then answers with this outcome.
     fn release(&mut self, outcome: Outcome) {
         self.fx.rule("lock");
-        match self.state.held.remove(&self.state.queue()) {
+        let queue = self.state.queue();
+        match self.state.held.remove(&queue) {
             Some(znode) => self.state.step = Some(Step::Release { znode, outcome }),
             None => self.reply(outcome),
         }

@@ -2,9 +2,10 @@
 
 pub mod searches;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use quorum_common::{
+    SmallMap,
     coordination::{RealTimeOrder, SessionId, counter},
     log::Index,
     property::{self, always, notes, of_state},
@@ -21,10 +22,10 @@ pub struct Facts {
     /// The sessions whose end any server has delivered.
     ended: BTreeSet<SessionId>,
     /// The position in each client's last answer.
-    positions: BTreeMap<NodeId, Index>,
+    positions: SmallMap<NodeId, Index>,
     order: RealTimeOrder,
     /// The watches that haven't fired, each with what its client read when it set the watch.
-    watched: BTreeMap<(NodeId, Watch), Outcome>,
+    watched: SmallMap<(NodeId, Watch), Outcome>,
 }
 
 type Ghost = property::Ghost<Facts>;

@@ -230,7 +230,7 @@ fn row(node: &NodeRef<'_, ZooKeeper>) -> BoardRow {
             znodes.push(text!(id, path, data = &*znode.data, version = znode.version));
         }
         sessions.extend(server.tree().sessions.keys().map(|session| text!("zookeeper-cell-session", session)));
-        for (client, connection) in &server.clients {
+        for (client, connection) in server.clients.iter() {
             watches.extend(
                 connection.watches.iter().map(|watch| text!("zookeeper-cell-watch", client, path = watch.path)),
             );

@@ -1,9 +1,7 @@
 //! The picture as a pizzeria: a znode has the price, and the counter has the pizzas to bake.
 
-use std::collections::BTreeMap;
-
 use quorum_board::table::{Cell, Column, Exhibit, Lease, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
-use quorum_common::{coordination::counter, property::notes_of};
+use quorum_common::{SmallMap, coordination::counter, property::notes_of};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
 use super::{client_face, picture, predicate::is_outdated, waiting};
@@ -46,7 +44,7 @@ pub fn draw(world: &World<ZooKeeper>, past: &Past) -> Table {
 
 /// A `get` that returns an older version than was confirmed before it began.
 fn stale_read(past: &Past) -> Option<(Text, NodeId)> {
-    let (mut confirmed, mut due) = (BTreeMap::<&Path, u32>::new(), BTreeMap::new());
+    let (mut confirmed, mut due) = (SmallMap::<&Path, u32>::new(), SmallMap::new());
     past.iter().find_map(|event| {
         match event {
             TraceEvent::Noted {
@@ -141,7 +139,7 @@ fn column(world: &World<ZooKeeper>, node: NodeId, rows: usize) -> Column {
     } else if config.counter.is_present {
         vec![shelf(Some(text!("zookeeper-board-queue")), znodes, config.members.clients.into())]
     } else {
-        let served = own.into_iter().flat_map(|server| &server.clients).map(|(id, connection)| Item {
+        let served = own.into_iter().flat_map(|server| server.clients.iter()).map(|(id, connection)| Item {
             detail: connection.watches.first().map(|_| text!("zookeeper-board-has-watch")),
             ..Item::of(*id, id)
         });
