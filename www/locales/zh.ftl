@@ -2398,6 +2398,7 @@ board-what-if = 要是{ $node }忘了呢？
 board-rules = 你的协议
 board-rules-short = 规则
 board-rule-new = 新
+board-rules-inherited = 显示第一个游戏的规则
 board-blank = 填写这个空
 board-repair = 现在来修复它。捣蛋鬼会攻击你的规则。
 board-why-not = 另一条规则为什么不行？

@@ -238,6 +238,9 @@ written! {
         pub id: String,
         /// The ID of the first step that shows it. If left out, all steps do.
         pub since: Option<String>,
+        /// Whether it's from an earlier game. The list then only shows it while it's lit, unless the learner asks for it.
+        #[serde(default)]
+        pub inherited: bool,
         /// What can be in its blank. The first one is in force until a repair replaces it.
         #[serde(default)]
         pub options: Vec<RuleOption>,

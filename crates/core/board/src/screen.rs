@@ -267,6 +267,8 @@ pub struct RuleView {
     pub is_earned: bool,
     /// Whether this is the first step that shows it.
     pub is_new: bool,
+    /// Whether it's from an earlier game.
+    pub is_inherited: bool,
 }
 
 /// What the gremlin has tried against some rules.

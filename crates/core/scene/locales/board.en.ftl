@@ -164,6 +164,7 @@ practice-hard = Hard
 board-rules = Your protocol
 board-rules-short = Rules
 board-rule-new = new
+board-rules-inherited = Show the first game’s rules
 board-blank = fill in this blank
 board-repair = Now repair it. The gremlin will attack your rule.
 board-why-not = Why not the other rule?

@@ -34,8 +34,9 @@ pub fn rule_list(words: Words<'_>) -> Html {
     };
     let is_breaking = words.screen.saved.writing.stage == Stage::Breaking;
     let item = |rule: &RuleView| {
+        let class = classes!((lit == Some(&rule.id)).then_some("lit"), rule.is_inherited.then_some("inherited"));
         html! {
-            <li key={rule.id.clone()} class={classes!((lit == Some(&rule.id)).then_some("lit"))} data-rule={rule.id.clone()}>
+            <li key={rule.id.clone()} {class} data-rule={rule.id.clone()}>
                 if rule.is_new { <span class="new">{ t!("board-rule-new") }</span>{ " " } }
                 { sentence(words.sheet(), &rule.id, rule.option.as_deref()) }
                 { for textbook_name(words, rule) }
@@ -45,7 +46,15 @@ pub fn rule_list(words: Words<'_>) -> Html {
     };
     let mut cells = words.screen.frames.last().into_iter().flat_map(|it| &it.table.columns).flat_map(|it| &it.cells);
     let has_marks = cells.any(|cell| cell.is_final && cell.token.as_ref().is_some_and(|token| token.era.is_some()));
-    html! { <ul class="rule-list"><>{ for words.screen.rules.iter().map(item) }</><>if has_marks { <li class="marks">{ t!("board-marks") }</li> }</></ul> }
+    let rules = |is_inherited: bool| words.screen.rules.iter().filter(move |rule| rule.is_inherited == is_inherited);
+    html! {
+        <ul class="rule-list">
+            <>{ for rules(false).map(&item) }</>
+            <>if rules(true).next().is_some() { <li class="marks"><label><input type="checkbox" />{ " " }{ t!("board-rules-inherited") }</label></li> }</>
+            <>{ for rules(true).map(&item) }</>
+            <>if has_marks { <li class="marks">{ t!("board-marks") }</li> }</>
+        </ul>
+    }
 }
 
 /// A button for an option or an answer. `result` says whether it has held, once it was tried.

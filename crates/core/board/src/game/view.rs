@@ -165,6 +165,7 @@ fn rules(session: &Session) -> Vec<RuleView> {
                     && table.is_none()
                     && (open.has_held() || !is_blank),
                 is_new: since == Some(open.index),
+                is_inherited: rule.inherited,
             });
         }
     }

@@ -89,7 +89,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
                 _ => {}
             }
         }
-        self.resend_decisions();
+        self.resend_commits();
     }
 
     /// Handles one input.
@@ -99,7 +99,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
             Input::Timer(Timer::Votes) => self.votes_timed_out(),
             Input::Timer(Timer::Resend) => {
                 self.fx.rule("forget");
-                self.resend_decisions();
+                self.resend_commits();
             }
             Input::Timer(_) | Input::Request(_) => unreachable!("only for other nodes"),
             // A client lost its connection. It will ask again, and its transaction goes on.
@@ -353,8 +353,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         self.fx.note(Note::Forgot { tx });
     }
 
-    /// Announces decisions again to every participant that hasn't acknowledged them.
-    fn resend_decisions(&mut self) {
+    /// Announces commits again to every participant that hasn't acknowledged them, and aborts too if it keeps those.
+    fn resend_commits(&mut self) {
         for (open, decision) in [(&self.state.committing, Decision::Commit), (&self.state.aborting, Decision::Abort)] {
             for (tx, missing) in open.iter() {
                 missing.iter().for_each(|node| self.fx.send(*node, Message::decided(*tx, decision)));

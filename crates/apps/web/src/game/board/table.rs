@@ -35,7 +35,23 @@ fn bubble(frame: &Frame, node: NodeId, style: String) -> Option<Html> {
     let words = said(frame, node)?;
     let class = classes!("bubble", remarks_of(frame, node).any(|remark| remark.is_refusal).then_some("refusal"));
     let (key, speaker) = (format!("{node} {words}"), node.to_string());
-    Some(html! { <p {key} {class} {style} data-speaker={speaker} aria-hidden="true"><span>{ words }</span></p> })
+    Some(
+        html! { <p {key} {class} {style} data-speaker={speaker} aria-hidden="true"><span>{ with_breaks(&words) }</span></p> },
+    )
+}
+
+/// Lets a line break between Chinese and a Latin word, so that a narrow bubble doesn't have to break inside a name.
+fn with_breaks(words: &str) -> String {
+    let is_chinese = |letter: char| ('\u{4E00}'..='\u{9FFF}').contains(&letter);
+    let mut text = String::new();
+    for letter in words.chars() {
+        let meets = |(a, b): (char, char)| is_chinese(a) && b.is_ascii_alphabetic();
+        if text.chars().next_back().is_some_and(|last| meets((last, letter)) || meets((letter, last))) {
+            text.push('\u{200B}');
+        }
+        text.push(letter);
+    }
+    text
 }
 
 /// A node's fault, and the word for it.
@@ -209,4 +225,12 @@ fn speech(frame: &Frame) -> Html {
         bubble(frame, columns[*column].node, style)
     };
     html! { <>{ for speakers.iter().enumerate().filter_map(place) }</> }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_line_can_break_around_a_name_but_not_inside_it() {
+        assert_eq!(super::with_breaks("我保存了Bob写的 1。").replace('\u{200B}', "|"), "我保存了|Bob|写的 1。");
+    }
 }

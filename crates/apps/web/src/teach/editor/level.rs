@@ -50,7 +50,7 @@ impl NewLevel {
         // Without repairs, a rule's first option counts as the right one.
         let always = |rule: &SheetRule| {
             let (first, others): (Vec<_>, _) = rule.options.iter().cloned().partition(|it| right.contains(&it.id));
-            SheetRule { id: rule.id.clone(), since: None, options: [first, others].concat() }
+            SheetRule { id: rule.id.clone(), since: None, inherited: false, options: [first, others].concat() }
         };
         let sheet =
             Sheet { id: SHEET.to_owned(), rules: game.rules().iter().map(always).collect(), attacks: Vec::new() };
