@@ -203,7 +203,8 @@ fn play_through(screen: Screen, id: &str) {
 #[test]
 #[ignore = "plays every game"]
 fn every_game_can_be_finished_on_a_phone_and_on_a_laptop() {
-    for id in curriculum().invent {
+    // Each first and second game has replaced some lessons.
+    for id in std::collections::BTreeSet::from_iter(curriculum().replaced.into_values()) {
         play_through(PHONE.chinese(), &id);
         play_through(LAPTOP.dark(), &id);
     }
