@@ -3,6 +3,7 @@
 use std::{collections::BTreeMap, fmt, sync::Arc};
 
 use quorum_common::{
+    SmallMap,
     if_used::IfUsed,
     session::{Serial, is_zero},
 };
@@ -70,10 +71,10 @@ pub struct Disk {
     /// On the coordinator: the client that asked for the current change, and its number for it.
     pub asked_by: Option<(NodeId, Serial)>,
     /// On the coordinator: each client's latest finished request for a change, and its answer.
-    pub answered: BTreeMap<NodeId, (Serial, Outcome)>,
+    pub answered: SmallMap<NodeId, (Serial, Outcome)>,
     /// On a substitute: the values that it keeps for other nodes, by their keys.
     #[serde(skip_serializing_if = "IfUsed::is_unused")]
-    pub hints: IfUsed<BTreeMap<Arc<str>, Hint>>,
+    pub hints: IfUsed<SmallMap<Arc<str>, Hint>>,
 }
 
 /// A change to a node's disk.
