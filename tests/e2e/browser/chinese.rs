@@ -23,7 +23,7 @@ fn must_be_chinese(page: &Page, what: &str) {
 #[test]
 fn the_start_page_is_translated() {
     visit_each("chinese-start", [LAPTOP.chinese(), PHONE.dark().chinese()], |page| {
-        page.read(".units", "选举");
+        page.read(".units", "发明 Raft");
         must_be_chinese(page, "the start page");
     });
 }
