@@ -60,7 +60,7 @@ impl Config {
         Ok(config)
     }
 
-    /// Whether a tick stands for a second. Then electing a leader and reconnecting take less than a tick.
+    /// Whether a tick is one second. Then electing a leader and reconnecting take less than a tick.
     pub fn has_few_ticks(&self) -> bool {
         self.ttl <= FEW_TICKS
     }
