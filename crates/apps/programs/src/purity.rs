@@ -3,9 +3,10 @@
 //! A call that's made again has to get the same answer. Some calls are repeated at once, and later in a new process, in
 //! reverse order.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, hash::BuildHasher};
 
-use quorum_kernel::{Text, digest, text};
+use quorum_kernel::{Text, text};
+use rapidhash::quality::SeedableState;
 
 use crate::{Fault, Files, Launch, process::Process};
 
@@ -29,7 +30,7 @@ pub struct Checked {
     files: Files,
     process: Process,
     calls: u64,
-    /// The digests of calls and of their answers.
+    /// The hashes of calls and of their answers.
     seen: BTreeMap<u64, u64>,
     /// The calls and answers that a new process has yet to confirm.
     samples: Vec<(String, String)>,
@@ -48,8 +49,8 @@ impl Checked {
         if self.seen.len() == SEEN_MAX {
             self.seen.clear();
         }
-        let own = digest(&answer);
-        if self.seen.insert(digest(call), own).is_some_and(|earlier| earlier != own) {
+        let [hash, own] = [call, &answer].map(|line| SeedableState::fixed().hash_one(line));
+        if self.seen.insert(hash, own).is_some_and(|earlier| earlier != own) {
             return Err(self.diagnose(call, vec![answer])?);
         }
         self.calls += 1;

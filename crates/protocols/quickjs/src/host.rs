@@ -2,7 +2,7 @@
 
 use rquickjs::{Atom, Ctx, Filter, Function, Object, Result, Value};
 
-use crate::{class::class_of, json::quick_json};
+use crate::json::{class_of, quick_json};
 
 pub fn functions<'js>(ctx: &Ctx<'js>) -> Result<Object<'js>> {
     let host = Object::new(ctx.clone())?;

@@ -2,14 +2,18 @@
 
 use std::io::Write;
 
-use rquickjs::{Atom, Coerced, Filter, Object, Result, Type, Value, atom::PredefinedAtom};
-
-use crate::class::class_of;
+use rquickjs::{Atom, Coerced, Filter, Object, Result, Type, Value, atom::PredefinedAtom, qjs};
 
 /// QuickJS's number for the class of `{}`.
 const PLAIN_OBJECT: u32 = 1;
 const DEPTH_MAX: usize = 16;
 const BYTES_MAX: usize = 64 << 10;
+
+/// The number of an object's built-in class, which code can't fake.
+pub fn class_of(value: &Value<'_>) -> u32 {
+    // SAFETY: the value is alive, and QuickJS only reads it.
+    unsafe { qjs::JS_GetClassID(value.as_raw()) }
+}
 
 /// Returns what `JSON.stringify` would, but reads a proxy's target directly. Returns `None` for anything unusual: large or
 /// deep data, `toJSON`, and values that JSON can't hold.

@@ -3,7 +3,6 @@
 //! This is the only crate with unsafe code. It needs it for four things: an allocator with a limit, telling QuickJS where
 //! the stack is, asking for an object's class, and giving QuickJS a clock in WebAssembly.
 
-mod class;
 mod heap;
 mod host;
 mod json;

@@ -1,9 +1,10 @@
 //! Calls a handler in the sandbox, or in another program. A handler is a pure function, so recent results are reused.
 
-use std::{cell::RefCell, sync::Arc};
+use std::{cell::RefCell, hash::BuildHasher, sync::Arc};
 
-use quorum_kernel::{digest, text};
+use quorum_kernel::text;
 use quorum_quickjs::{Cause, Sandbox};
+use rapidhash::fast::SeedableState;
 
 use super::{
     call::{Call, Handler, Outcome, Place, read},
@@ -29,9 +30,9 @@ const HARNESS: &str = concat!(
 );
 
 /// How many results are remembered. A search makes the same few calls in very many states.
-const RESULTS: usize = 1 << 13;
-/// Larger calls and results aren't remembered.
-const REMEMBERED_BYTES_MAX: usize = 4 << 10;
+const RESULTS: usize = 1 << 15;
+/// All results are forgotten once they and their calls can have this many bytes.
+const REMEMBERED_BYTES_MAX: usize = 32 << 20;
 
 thread_local! {
     /// The code that this thread ran last, newest first. Comparing a run with its repetition needs two.
@@ -49,8 +50,9 @@ pub struct LoadedProgram {
     tells_lines: bool,
     /// `None` before the first call, and after a call has failed.
     sandbox: Option<Sandbox>,
-    /// Calls with their results, at the position that their digest gives.
+    /// Calls with their results, at the position that their hash gives.
     results: Vec<Option<Box<(Call, CallResult)>>>,
+    remembered_bytes: usize,
 }
 
 /// The calls that `work` makes.
@@ -81,7 +83,8 @@ pub fn run(code: &Arc<str>, call: &Call) -> CallResult {
 
 impl LoadedProgram {
     fn new(code: Arc<str>) -> Self {
-        Self { external: External::parse(&code), code, tells_lines: false, sandbox: None, results: vec![None; RESULTS] }
+        let (external, results) = (External::parse(&code), vec![None; RESULTS]);
+        Self { external, code, tells_lines: false, sandbox: None, results, remembered_bytes: 0 }
     }
 
     /// A slower copy of a program, whose outcomes have places.
@@ -98,7 +101,8 @@ impl LoadedProgram {
     }
 
     pub fn run(&mut self, call: &Call) -> CallResult {
-        let position = (digest(&(call.id, &call.handler, &call.memory, &call.disk)) % RESULTS as u64) as usize;
+        let hash = SeedableState::fixed().hash_one((call.id, &call.handler, &call.memory, &call.disk));
+        let position = hash as usize % RESULTS;
         if let Some((_, result)) = self.results[position].as_deref().filter(|(earlier, _)| earlier == call) {
             return result.clone();
         }
@@ -110,9 +114,12 @@ impl LoadedProgram {
         let given = call.disk.values().chain(input).chain([&call.memory]).map(|json| json.0.len());
         let bytes: usize = output.iter().flatten().map(String::len).chain(given).sum();
         let result = output.and_then(|output| read(call, &output).ok_or_else(|| (text!("node-mistake-output"), None)));
-        if bytes <= REMEMBERED_BYTES_MAX {
-            self.results[position] = Some(Box::new((call.clone(), result.clone())));
+        self.remembered_bytes += bytes;
+        if self.remembered_bytes > REMEMBERED_BYTES_MAX {
+            self.results.fill(None);
+            self.remembered_bytes = bytes;
         }
+        self.results[position] = Some(Box::new((call.clone(), result.clone())));
         result
     }
 

@@ -36,11 +36,11 @@ pub fn write(call: &Call, lines: bool) -> String {
         Handler::Message(from, body) => format!(r#""message","from":"{from}","body":{}"#, body.0),
         Handler::Timer(name) => format!(r#""timer","name":"{name}""#),
     };
-    let disk = Vec::from_iter(call.disk.iter().map(|(field, json)| format!("{}:{}", Value::from(&**field), json.0)));
-    let (id, memory, disk) = (call.id, &call.memory.0, disk.join(","));
-    format!(
-        r#"{{"id":"{id}","servers":[{servers}],"lines":{lines},"handler":{handler},"memory":{memory},"disk":{{{disk}}}}}"#
-    )
+    let (id, memory) = (call.id, &call.memory.0);
+    let head = format!(r#"{{"id":"{id}","servers":[{servers}],"lines":{lines},"handler":{handler},"memory":"#);
+    let names = Vec::from_iter(call.disk.keys().map(|field| Value::from(&**field).to_string()));
+    let disk = names.iter().zip(call.disk.values()).flat_map(|(name, json)| [",", name, ":", &json.0]).skip(1);
+    Vec::from_iter([&head, &**memory, r#","disk":{"#].into_iter().chain(disk).chain(["}}"])).concat()
 }
 
 #[derive(Deserialize)]

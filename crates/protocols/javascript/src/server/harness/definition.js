@@ -14,7 +14,7 @@
  */
 
 /** @typedef {{ rule: string, name: string, line?: number, read: () => unknown, value?: unknown }} Variable */
-/** @typedef {{ type: any, setWatching: (on: boolean) => void, frozen: Set<unknown>, variables: Variable[], output: string[] }} Definition */
+/** @typedef {{ type: any, setWatching: (on: boolean) => void, frozen: Set<unknown>, variables: Variable[], output: string[], node?: object }} Definition */
 
 const LOCALS_MAX = 1000;
 const hasPrivateNames = file.lines.keys().some(name => name.startsWith("#"));
@@ -61,7 +61,7 @@ function checkUnchanged(variables) {
 function freezeData(roots, variables, skipped) {
   const found = new Set();
   const add = value => {
-    if (Object(value) === value && !skipped.has(value) && !builtIns.has(value) && value !== step.disk && !step.proxies?.has(value)) found.add(value);
+    if (Object(value) === value && !skipped.has(value) && !builtIns.has(value) && value !== step.disk && !proxies.has(value)) found.add(value);
   };
   roots.forEach(add);
   for (const { value } of variables) add(value);

@@ -1,26 +1,34 @@
 // `this.disk`: notices changes, and turns them into writes.
 
 const FIELDS_MAX = 100;
+const PROXIES_MAX = 4000;
 /** Stands for a field that the handler hasn't read yet. */
 const UNPARSED = Symbol();
 
 /** Writes the fields that have changed. A field that was assigned earlier can still change, through a variable. */
 function save() {
   if (step.changing === undefined) return;
-  for (const field of step.changed.length > 1 ? new Set([step.changing, ...step.changed]) : step.changed) {
-    const before = step.saved[field] ?? "";
-    const json = fieldToJson(field);
-    if (json !== before) emit("write", field, step.saved[field] = json);
-  }
+  const { changing, changed } = step;
+  saveField(changing);
+  for (let index = 0; index < changed.length; index++) if (changed[index] !== changing) saveField(changed[index]);
+}
+
+/** @type {(field: string) => void} */
+function saveField(field) {
+  const before = step.saved[field] ?? "", json = fieldToJson(field);
+  if (json !== before) emit("write", field, step.saved[field] = json);
 }
 
 /**
  * Changes to one field, one after the other, are a single write.
  * @param {string} field
  * @param {object} target the object that's about to change
+ * @param {PropertyKey} key
+ * @param {unknown} [value] the key's new value
  */
-function willChange(field, target) {
-  if (target !== step.values) protectParsedField(field, target);
+function willChange(field, target, key, value) {
+  const from = key === "length" ? typeof value === "number" && value : typeof key === "string" && +key;
+  if (target !== step.values) protectParsedField(field, target, +from);
   if (step.changing === field) return tellsLines && step.lines.set(field, runningLines());
   save();
   step.changing = field;
@@ -33,8 +41,8 @@ function willChange(field, target) {
  * @type {(target: any, key: string, value: unknown, field: string) => true}
  */
 function assign(target, key, value, field) {
-  willChange(field, target);
-  if (isObject(value) && !(step.proxies ??= new Map()).has(value)) step.proxies.set(value, value);
+  willChange(field, target, key, value);
+  if (isObject(value) && !proxies.has(value)) proxies.set(value, value);
   target[key] = value;
   return true;
 }
@@ -53,11 +61,13 @@ const fieldTraps = {
     return typeof value === "object" ? watched(value, this) : value;
   },
   set(target, key, value) { return assign(target, key, value, this.field); },
-  deleteProperty(target, key) { return willChange(this.field, target), delete target[key]; },
+  deleteProperty(target, key) { return willChange(this.field, target, key), delete target[key]; },
 };
 
 /** @type {Record<string, ProxyHandler<object>>} */
 let trapsByField = Object.create(null);
+/** @type {Map<object, object>} The proxy of each object on a disk. Like parsed fields, they're reused by later handlers. */
+const proxies = new Map();
 
 /**
  * Returns a proxy that notices changes anywhere inside of a field's value.
@@ -65,10 +75,10 @@ let trapsByField = Object.create(null);
  */
 function watched(value, traps) {
   if (!Object.isExtensible(value)) return value;
-  let proxy = (step.proxies ??= new Map()).get(value);
+  let proxy = proxies.get(value);
   if (proxy) return proxy;
   proxy = new Proxy(value, traps);
-  step.proxies.set(value, proxy).set(proxy, proxy);
+  proxies.set(value, proxy).set(proxy, proxy);
   return proxy;
 }
 
@@ -86,5 +96,5 @@ const diskTraps = {
     if (field.length > 100) broken("too-large", "this.disk");
     return assign(values, field, value, field);
   },
-  deleteProperty: (values, field) => (willChange(field, values), delete values[field]),
+  deleteProperty: (values, field) => (willChange(field, values, field), delete values[field]),
 };

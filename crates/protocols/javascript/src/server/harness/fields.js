@@ -4,7 +4,8 @@
  * @typedef {object} ParsedField
  * @property {string} json
  * @property {any} value always equal to `JSON.parse(json)`
- * @property {unknown[]} [changed] an array with the same items, which a handler has changed since
+ * @property {unknown[]} [changed] an array that had the same items, which a handler has changed since
+ * @property {boolean} [hasOnlyGrown] whether that array still starts with them
  */
 
 /** @type {Record<string, Record<string, ParsedField | undefined>>} By server and field. */
@@ -17,14 +18,16 @@ function forgetParsedFields() {
 }
 
 /**
- * Call this before an object in a field changes.
- * @type {(field: string, target: object) => void}
+ * Call this before an object in a field changes. `from` is the first index that can change, if it's an array.
+ * @type {(field: string, target: object, from: number) => void}
  */
-function protectParsedField(field, target) {
-  const parsed = step.parsed[field];
-  if (!parsed || target === parsed.changed) return;
-  const isList = target === parsed.value && Array.isArray(target);
-  step.parsed[field] = isList ? { json: parsed.json, value: [...target], changed: target } : undefined;
+function protectParsedField(field, target, from) {
+  let parsed = step.parsed[field];
+  if (parsed && target !== parsed.changed) {
+    const isList = target === parsed.value && Array.isArray(target);
+    parsed = step.parsed[field] = isList ? { json: parsed.json, value: target.slice(), changed: target, hasOnlyGrown: true } : undefined;
+  }
+  if (parsed && !(from >= parsed.value.length)) parsed.hasOnlyGrown = false;
 }
 
 /** @type {(field: string) => unknown} */
@@ -41,10 +44,8 @@ function parseField(field) {
 /** @type {(field: string) => string} */
 function fieldToJson(field) {
   const value = step.values[field], parsed = step.parsed[field], name = `this.disk.${field}`;
-  const length = value && value === parsed?.changed && !("toJSON" in value) ? parsed.value.length : 0;
-  let same = 0;
-  while (same < length && value[same] === parsed.value[same]) same++;
-  if (same === 0 || same < length || value.length === length) return toJson(value, name);
+  const length = value && value === parsed?.changed && parsed.hasOnlyGrown ? parsed.value.length : 0;
+  if (length === 0 || value.length === length) return toJson(value, name);
   const json = parsed.json.slice(0, -1) + "," + toJson(value.slice(length), name).slice(1);
   return json.length > JSON_LENGTH_MAX ? broken("too-large", name) : json;
 }

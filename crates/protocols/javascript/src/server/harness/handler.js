@@ -5,6 +5,12 @@ let isPlain = false;
 let idleDefinition;
 
 /**
+ * Whether `new` could run any of the learner's code, except for fields.
+ * @type {(type: Function) => boolean}
+ */
+const hasConstructor = type => !textOf(type).startsWith("class") || /constructor|extends|\\/.test(textOf(type));
+
+/**
  * Finds out whether the file is plain. Closures that a constructor creates count too, so that their variables get watched.
  * @returns {boolean}
  */
@@ -13,7 +19,9 @@ function examine() {
   beginStep();
   if (!freezeIfPlain(definition)) return false;
   try {
-    createNode(definition);
+    const node = createNode(definition);
+    // Without fields and a constructor, every handler would get an equal, frozen object.
+    if (!step.fields && !hasConstructor(definition.type)) definition.node = node;
     checkUnchanged(definition.variables);
   } catch {
     return false;
@@ -30,7 +38,7 @@ function examine() {
 function run(definition, handler, first, second) {
   const input = second ? JSON.parse(second) : undefined;
   if (handler === "request") step.client = first, step.requestId = input?.id;
-  const node = createNode(definition);
+  const node = definition.node ?? createNode(definition);
   // The file and the constructor seem to run once, so their log lines only appear once.
   if (handler === "start") step.output.unshift(...definition.output);
   else if (step.logLines) step.output = [];
@@ -55,6 +63,7 @@ function handle(id, servers, clients, handler, first, second, memoryJson, ...dis
     // An interrupted handler can have left anything behind. And its second try has to take the same time in every sandbox.
     forgetParsedFields();
     validNames.clear();
+    proxies.clear();
     trapsByField = Object.create(null);
     topLevelNames = undefined;
     if (isPlain) examine();

@@ -38,5 +38,6 @@ function beginStep(id = "n1", servers = "3", clients = "1", memoryJson = "{}", d
   step.changed = [];
   // For each field, the lines that changed it last.
   step.lines = tellsLines && new Map();
-  step.changing = step.proxies = undefined;
+  step.changing = undefined;
+  if (proxies.size > PROXIES_MAX) proxies.clear();
 }
