@@ -18,10 +18,12 @@ import time
 import traceback
 import types
 from collections import deque
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import MISSING, Field, dataclass, fields, is_dataclass
 from enum import Enum, EnumMeta
-from functools import cache, lru_cache, partial
+from functools import cache, partial
+from json.encoder import encode_basestring_ascii as _quote
+from operator import is_
 from typing import TYPE_CHECKING, Any, Literal, NoReturn, Union, get_args, get_origin, get_type_hints
 
 __all__ = ["Node", "Op", "run"]
@@ -80,7 +82,8 @@ class Node:
             if not is_dataclass(cls):
                 raise _RuleError(f"You can't send a {kind}. Send an instance of a dataclass, such as Vote().")
             raise _RuleError(f"The message {kind} isn't registered. Add {kind} to the arguments of run().")
-        self._call.emit_with_line("send", to, body={"kind": kind, **_codec(cls, kind).encode(m)})
+        rest = _codec(cls, kind).encode(m)[1:]
+        self._call.emit("send", to, f',"body":{{"kind":{_quote(kind)}{"" if rest == "}" else ","}{rest}', True)
 
     def reply(
         self,
@@ -96,14 +99,14 @@ class Node:
         """Answers a client. Outside of `request`, the reply needs the request's `id`."""
         given = {"id": id, "ok": ok, "value": value, "term": term, "type": type, "index": index}
         body = {key: _plain(item, "The reply") for key, item in given.items() if item is not None}
-        self._call.emit_with_line("reply", client, body=body)
+        self._call.emit("reply", client, ',"body":' + _dumps(body), True)
 
     def set_timer(self, name: str, ms: int, max_ms: int | None = None) -> None:
         """Starts or restarts a timer, which expires once. With `max_ms`, the lab picks a time in the range."""
         max_ms = ms if max_ms is None else max_ms
         if type(ms) is not int or type(max_ms) is not int:
             raise _RuleError("A timer takes whole milliseconds: set_timer(name, 75) or set_timer(name, 150, 300).")
-        self._call.emit("set", name, ms=[ms, max_ms])
+        self._call.emit("set", name, f',"ms":[{ms},{max_ms}]')
 
     def cancel_timer(self, name: str) -> None:
         """Stops a timer. A crash stops all of them."""
@@ -127,7 +130,7 @@ def run(server: type[Node], *messages: type) -> None:
     watchdog.start()
     _write(_dumps({"quorum": 1, "language": "python"}))
     program = None
-    for number, line in enumerate(sys.stdin.buffer):
+    for number, line in enumerate(open(sys.stdin.fileno(), "rb", 1 << 16, closefd=False)):
         watchdog.call = number
         try:
             program = program or _Program(server, messages)
@@ -147,7 +150,10 @@ def run(server: type[Node], *messages: type) -> None:
 _MAX_EFFECTS = 10_000  # Far above the lab's limit. It keeps an endless loop from filling the machine's memory.
 _STUCK_SECONDS = 4
 _NOT_YOUR_CODE = (__file__, os.path.dirname(traceback.__file__) + os.sep, "<")
+_MAX_DISKS = 256  # How many decoded disks are kept.
 _dumps = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
+_SCALARS: dict[Any, Callable[[Any], str]] = {bool: ("false", "true").__getitem__, int: repr, str: _quote}
+_read = json.JSONDecoder().raw_decode
 
 
 class _RuleError(Exception):
@@ -213,6 +219,32 @@ class _Program:
         disk = hints["disk"]
         self.disk_fields = {field.name: _DiskField(disk, field.name) for field in fields(disk)}
         self.disk = type(disk.__name__, (_Disk, disk), dict(self.disk_fields))
+        self.disks: dict[str, dict[str, _Stored]] = {}  # Recent disks, by the end of their calls.
+        self.last_disks: dict[str, dict[str, _Stored]] = {}  # By server.
+
+    def parse(self, line: str) -> tuple[dict[str, Any], dict[str, _Stored]]:
+        """Returns a call and its disk. Calls with the same disk share it."""
+        head, _, tail = line.partition(',"disk":')
+        try:
+            call = _read(head + "}")[0]
+            disk = self.disks.get(tail) or self.parse_disk(tail, call["id"])
+        except (ValueError, LookupError):  # The disk isn't last, or the memory has a key "disk" too.
+            call = json.loads(line)
+            disk = self.parse_disk(_dumps(call["disk"]) + "}", call["id"])
+        self.last_disks[call["id"]] = disk
+        return call, disk
+
+    def parse_disk(self, tail: str, server: str) -> dict[str, _Stored]:
+        disk, last, at = {}, self.last_disks.get(server, {}), 0
+        while not tail.startswith(("}", "{}"), at):
+            name, at = _read(tail, at + 1)
+            disk[name], at = self.disk_fields[name].parse(tail, at + 1, last.get(name))
+        if tail[at:].strip("{}\r\n"):
+            raise ValueError("The disk isn't last.")
+        if len(self.disks) == _MAX_DISKS:
+            self.disks.clear()
+        self.disks[tail] = disk
+        return disk
 
 
 class _Call:
@@ -220,8 +252,8 @@ class _Call:
 
     def __init__(self, program: _Program, line: str) -> None:
         self.program = program
-        self.input, self.decoded = _parse(line)
-        self.effects: list[dict[str, object]] = []
+        self.input, self.stored = program.parse(line)
+        self.effects: list[str] = []
         self.saved: dict[str, object] = {}  # The disk's fields that the handler has used, as they're on the disk.
 
     def answer(self) -> str:
@@ -243,7 +275,7 @@ class _Call:
             body = {key: value for key, value in call["body"].items() if key in Op.__dataclass_fields__}
             node.request(call["from"], _codec(Op, "op").decode(body))
         elif handler == "message":
-            body = call["body"].copy()
+            body = call["body"]
             kind = body.pop("kind")
             node.message(call["from"], _codec(program.messages[kind], kind).decode(body))
         else:
@@ -255,9 +287,10 @@ class _Call:
                     f"self.disk.{name} was changed in place, but not written. "
                     f"After the change, assign it: self.disk.{name} = ..."
                 )
-        return _dumps({"memory": memory.encode(node.memory), "effects": self.effects})
+        return f'{{"memory":{memory.encode(node.memory)},"effects":[{",".join(self.effects)}]}}'
 
-    def emit(self, verb: str, target: object, **details: object) -> None:
+    def emit(self, verb: str, target: object, details: str = "", has_line: bool = False) -> None:
+        """Records an effect. `details` has its other fields in JSON, each after a comma."""
         if not isinstance(target, str):
             raise _RuleError(f"The names of servers, clients and timers are strings, but you passed {target!r}.")
         if len(self.effects) == _MAX_EFFECTS:
@@ -265,27 +298,18 @@ class _Call:
                 f"This handler has more than {_MAX_EFFECTS} writes, messages, timers and log lines. "
                 "Is it in an endless loop?"
             )
-        self.effects.append({verb: target, **details})
-
-    def emit_with_line(self, verb: str, target: str, **details: object) -> None:
-        if self.input["lines"]:
-            details["at"] = _place(traceback.walk_stack(sys._getframe()))
-        self.emit(verb, target, **details)
+        if has_line and self.input["lines"]:
+            details += ',"at":' + _quote(_place(traceback.walk_stack(sys._getframe())))
+        self.effects.append(f'{{"{verb}":{_quote(target)}{details}}}')
 
 
-def _parse(line: str) -> tuple[dict[str, Any], dict[str, object]]:
-    """Returns a call, and a cache for its decoded disk fields. Calls with the same disk share that cache."""
-    head, _, tail = line.partition(',"disk":')
-    try:
-        rest, decoded = _parse_tail(tail)
-        return json.loads(head + "}") | rest, decoded
-    except json.JSONDecodeError:  # For example, the memory has a key "disk" too.
-        return json.loads(line), {}
+@dataclass
+class _Stored:
+    """A field's value on the disk. Handlers only get copies of it."""
 
-
-@lru_cache(maxsize=64)
-def _parse_tail(tail: str) -> tuple[dict[str, Any], dict[str, object]]:
-    return json.loads('{"disk":' + tail), {}
+    value: Any
+    text: str = ""  # For a list: its JSON.
+    ends: Sequence[int] = ()  # Where each item ends in that text.
 
 
 class _Disk:
@@ -298,7 +322,7 @@ class _Disk:
 
     def __setattr__(self, name: str, value: object) -> None:
         field = self._call.program.disk_fields.get(name) or _undeclared(type(self), name)
-        self._call.emit_with_line("write", name, value=field.codec.encode(value))
+        self._call.emit("write", name, ',"value":' + field.encode(value, self._call.stored.get(name)), True)
         self._call.saved[name] = field.codec.copy(value)
         vars(self)[name] = value
 
@@ -307,20 +331,51 @@ class _Disk:
 
 
 class _DiskField:
-    """Decodes a field when a handler first reads it. After that, Python finds the value in the instance."""
+    """Copies a field when a handler first reads it. After that, Python finds the value in the instance.
+
+    A log is long and mostly changes at its end, so the work on the first items of a list is reused.
+    """
 
     def __init__(self, disk: type, name: str) -> None:
         self.name = name
         self.codec = _codec(get_type_hints(disk)[name], f"{disk.__name__}.{name}")
-        self.default = self.codec.encode(getattr(disk(), name))
+        self.default = _Stored(self.codec.decode(json.loads(self.codec.encode(getattr(disk(), name)))))
 
     def __get__(self, disk: _Disk, owner: type) -> object:
         call, name = disk._call, self.name
-        if name not in call.decoded:
-            call.decoded[name] = self.codec.decode(call.input["disk"].get(name, self.default))
-        saved = call.saved[name] = call.decoded[name]
-        value = vars(disk)[name] = self.codec.copy(saved)
+        saved = call.saved[name] = call.stored.get(name, self.default).value
+        value = disk.__dict__[name] = self.codec.copy(saved)
         return value
+
+    def parse(self, text: str, start: int, last: _Stored | None) -> tuple[_Stored, int]:
+        """Reads a value at `start`, and also returns where it ends. `last` is the server's previous value."""
+        if self.codec.item is None:
+            data, end = _read(text, start)
+            return _Stored(self.codec.decode(data)), end
+        last = last or _Stored([])
+        kept, step = len(last.ends), 1
+        # Without the next character, the item 1 could be the start of 12.
+        while kept and not (
+            text.startswith(last.text[: last.ends[kept - 1]], start) and text[start + last.ends[kept - 1]] in ",]"
+        ):
+            kept, step = max(kept - step, 0), 2 * step
+        items, ends = last.value[:kept], [*last.ends[:kept]]
+        end = start + (ends[-1] if ends else 1)
+        while text[end] != "]":
+            data, end = _read(text, end + 1 if ends else end)
+            items.append(self.codec.item.decode(data))
+            ends.append(end - start)
+        return _Stored(items, text[start : end + 1], ends), end + 1
+
+    def encode(self, value: Any, stored: _Stored | None) -> str:
+        """Returns a value's JSON."""
+        # Only items that can't change are shared with a handler, so the same object has the same JSON.
+        if stored and stored.ends and type(value) is list:
+            kept = [*map(is_, value, stored.value), False].index(False)
+            if kept:
+                rest = self.codec.encode(value[kept:])[1:]
+                return stored.text[: stored.ends[kept - 1]] + ("," if kept < len(value) else "") + rest
+        return self.codec.encode(value)
 
 
 def _same(value: Any) -> Any:
@@ -333,11 +388,12 @@ def _or_none(convert: Callable[[Any], Any]) -> Callable[[Any], Any]:
 
 @dataclass
 class _Codec:
-    """Encodes, decodes and copies the values of one type. Results share nothing mutable with arguments."""
+    """Encodes, decodes and copies the values of one type. Only `decode` can share mutable data with its argument."""
 
-    encode: Callable[[Any], Any]
+    encode: Callable[[Any], str]  # Checks a value, and returns its JSON.
     decode: Callable[[Any], Any] = _same
     copy: Callable[[Any], Any] = _same
+    item: _Codec | None = None  # For a list.
 
 
 @cache
@@ -359,36 +415,49 @@ def _codec(hint: Any, label: str, outer: tuple[type, ...] = ()) -> _Codec:
     if isinstance(hint, str):  # Before 3.11, Python doesn't resolve list["Entry"].
         raise _TypeRuleError(f"{label} has {hint} in quotes. Define {hint} first, and remove the quotes.")
     if cls in (bool, int, str):
-        return _Codec(check)
+        write = _SCALARS[cls]
+        return _Codec(lambda v: write(v if type(v) is cls else check(v)))
     if cls is list:
         item = _codec(args[0] if args else Any, label, outer)
         return _Codec(
-            lambda v: list(map(item.encode, check(v))),
-            lambda data: list(map(item.decode, data)),
+            lambda v: f"[{','.join(map(item.encode, v if type(v) is list else check(v)))}]",
+            _same if item.decode is _same else lambda data: list(map(item.decode, data)),
             list if item.copy is _same else lambda v: list(map(item.copy, v)),
+            item,
         )
     if cls is dict and args:
         if args[0] not in (str, int):
             raise _TypeRuleError(f"{label} can only have str or int keys. Change its annotation.")
         key, item = _codec(args[0], label), _codec(args[1], label, outer)
+        key_type, scalar = args[0], args[1] if args[1] in (bool, int, str) else None
+        write = _SCALARS.get(scalar, item.encode)
+
+        def encode(value: Any) -> str:
+            parts = []
+            for k, x in (value if type(value) is dict else check(value)).items():
+                name = _quote(k if type(k) is key_type is str else key.encode(k))
+                parts.append(f"{name}:{write(x) if type(x) is scalar else item.encode(x)}")
+            return f"{{{','.join(parts)}}}"
+
+        is_json = key_type is str and item.decode is _same
         return _Codec(
-            lambda v: {str(key.encode(k)): item.encode(x) for k, x in check(v).items()},
-            lambda data: {args[0](k): item.decode(x) for k, x in data.items()},
-            lambda v: {k: item.copy(x) for k, x in v.items()},
+            encode,
+            _same if is_json else lambda data: {key_type(k): item.decode(x) for k, x in data.items()},
+            dict if item.copy is _same else lambda v: {k: item.copy(x) for k, x in v.items()},
         )
     is_union = cls in (Union, getattr(types, "UnionType", Union))
     if is_union and len(args) == 2 and type(None) in args:
         item = _codec(args[1 - args.index(type(None))], label, outer)
-        return _Codec(_or_none(item.encode), _or_none(item.decode), _or_none(item.copy))
+        return _Codec(lambda v: "null" if v is None else item.encode(v), _or_none(item.decode), _or_none(item.copy))
     if is_union and any(is_dataclass(arg) or isinstance(arg, EnumMeta) for arg in args):
         raise _TypeRuleError(
             f"{label} is a union, but only X | None works with classes. Use one dataclass, with a field for its state."
         )
     if is_union or cls in (Any, object, Literal, float, dict):
         plain = partial(_plain, label=label)
-        return _Codec(plain, plain, plain)
+        return _Codec(lambda v: _dumps(plain(v)), _same, plain)
     if isinstance(cls, type) and issubclass(cls, Enum):
-        return _Codec(lambda v: _plain(check(v).value, label), cls)
+        return _Codec(lambda v: _dumps(_plain(check(v).value, label)), cls)
     if isinstance(cls, type) and is_dataclass(cls):
         return _dataclass_codec(cls, check, outer)
     raise _unsupported(label, cls)
@@ -476,19 +545,25 @@ def _dataclass_codec(cls: Any, check: Callable[[Any], Any], outer: tuple[type, .
     codecs = {f.name: _codec(hints[f.name], f"{cls.__name__}.{f.name}", (*outer, cls)) for f in _fields(cls)}
     scalars = {name: hints[name] for name in codecs if hints[name] in (bool, int, str)}
     nested = [(name, codec) for name, codec in codecs.items() if name not in scalars]
+    decoders = [(name, codec.decode) for name, codec in nested if codec.decode is not _same]
+    keys = {name: _quote(name) + ":" for name in codecs}
+    writers = {name: _SCALARS[scalar] for name, scalar in scalars.items()}
 
-    def encode(value: object) -> object:
-        data = check(value).__dict__.copy()
-        for name, item in data.items():
-            if type(item) is not scalars.get(name):
-                data[name] = (codecs.get(name) or _undeclared(cls, name)).encode(item)
-        return data
+    def encode(value: object) -> str:
+        parts = []
+        for name, item in (value if type(value) is cls else check(value)).__dict__.items():
+            if type(item) is scalars.get(name):
+                parts.append(keys[name] + writers[name](item))
+            else:
+                text = (codecs.get(name) or _undeclared(cls, name)).encode(item)
+                parts.append(keys[name] + text)
+        return f"{{{','.join(parts)}}}"
 
     def decode(data: dict[str, object]) -> object:
         value = object.__new__(cls)
+        for name, decode_field in decoders:
+            data[name] = decode_field(data[name])
         value.__dict__.update(data)
-        for name, codec in nested:
-            value.__dict__[name] = codec.decode(data[name])
         return value
 
     def copy(original: object) -> object:

@@ -22,6 +22,7 @@ import (
 	"sync/atomic"
 	"time"
 	"unicode"
+	"unsafe"
 )
 
 // Op is a client's request. Its Kind says which of the later fields it uses.
@@ -108,7 +109,7 @@ func (n *Node[M, D]) SetTimer(name string, ms int) { n.SetRandomTimer(name, ms, 
 
 // SetRandomTimer is like SetTimer, but the lab picks a time in the range.
 func (*Node[M, D]) SetRandomTimer(name string, minMs, maxMs int) {
-	emit("set", name, "ms", marshal([]int{minMs, maxMs}))
+	emit("set", name, "ms", []byte("["+strconv.Itoa(minMs)+","+strconv.Itoa(maxMs)+"]"))
 }
 
 // CancelTimer stops a timer. A crash stops all of them.
@@ -125,7 +126,9 @@ func SortedKeys[K ~string | ~int, V any](m map[K]V) []K {
 	for key := range m {
 		keys = append(keys, key)
 	}
-	sort.Slice(keys, func(i, j int) bool { return keys[i] < keys[j] })
+	if len(keys) > 1 {
+		sort.Slice(keys, func(i, j int) bool { return keys[i] < keys[j] })
+	}
 	return keys
 }
 
@@ -134,17 +137,21 @@ type Stored[T any] struct {
 	field *field
 	value T
 	saved string // The value's JSON. It's empty until the handler uses the field.
+	list  *list  // Where Get has found the value, if it's a slice of flat items.
 }
 
 // Get returns the value, which is zero before the first write. If you change it, save it with Set.
 func (s *Stored[T]) Get() T {
 	if s.saved == "" {
 		value := reflect.ValueOf(&s.value).Elem()
-		if s.saved = string(current.Disk[s.name()]); s.saved != "" {
-			decode(s.saved, value)
-		} else {
+		if s.saved = current.disk[s.name()]; s.saved == "" {
 			makeMaps(value)
 			s.saved = string(s.encode())
+		} else if s.saved[0] == '[' && value.Kind() == reflect.Slice && isFlat(value.Type().Elem()) {
+			s.list = current.lists[s.field.name]
+			s.list.decode(value)
+		} else {
+			decode(s.saved, value)
 		}
 	}
 	return s.value
@@ -192,24 +199,25 @@ const (
 	stuckSeconds = 4
 )
 
-// raw is JSON that is only decoded when it's needed.
-type raw string
-
 type call struct {
-	ID, Handler, From, Name string
-	Servers                 []string
-	Lines                   bool
-	Body, Memory            raw
-	Disk                    map[string]raw
+	id, handler, from, name string
+	servers                 []string
+	lines                   bool
+	body, memory            string            // JSON that is only decoded when it's needed.
+	disk                    map[string]string // The same for each field.
+	lists                   map[string]*list  // The fields that are lists.
 }
 
 var (
 	current call
-	effects [][]byte
-	depth   int // How deep appendValue is inside a value.
+	effects []byte // Each one is followed by a comma.
+	emitted int
+	output  []byte
+	lists   = map[[2]string]*list{} // By server and field.
+	depth   int                     // How deep appendValue is inside a value.
 	kinds   = map[string]reflect.Type{}
 	fields  = map[reflect.Type][]*field{}
-	rawType = reflect.TypeOf(raw(""))
+	flat    = map[reflect.Type]bool{}
 	scratch []byte // The buffer in which disk fields are encoded.
 	address = regexp.MustCompile(`0x[0-9a-f]{8,}`)
 	verb    = regexp.MustCompile(`%[-+#0-9.]*[a-zA-Z]`)
@@ -225,48 +233,178 @@ func handle(server Server, line string) (answer []byte) {
 			answer = marshal(map[string]any{"error": text, "at": place(debug.Stack())})
 		}
 	}()
-	current, effects, depth = call{}, effects[:0], 0
-	decode(line, reflect.ValueOf(&current).Elem())
+	current, effects, emitted, depth = call{disk: map[string]string{}, lists: map[string]*list{}}, effects[:0], 0, 0
+	eachItem(line, current.read)
 	if t := reflect.TypeOf(server).Elem(); t.NumField() > 1 {
 		fail("%s can only embed quorum.Node. Move its other fields to Memory or Disk.", t.Name())
 	}
 	memory, disk := server.load()
-	switch current.Handler {
+	switch current.handler {
 	case "start":
 		server.Start()
 	case "request":
 		var op Op
-		decode(string(current.Body), reflect.ValueOf(&op).Elem())
-		server.Request(current.From, op)
+		decode(current.body, reflect.ValueOf(&op).Elem())
+		server.Request(current.from, op)
 	case "message":
-		var header struct{ Kind string }
-		decode(string(current.Body), reflect.ValueOf(&header).Elem())
-		m := reflect.New(kinds[header.Kind]).Elem()
-		decode(string(current.Body), m)
-		server.Message(current.From, m.Interface())
+		m := reflect.New(kinds[kindOf(current.body)]).Elem()
+		decode(current.body, m)
+		server.Message(current.from, m.Interface())
 	case "timer":
-		server.Timer(current.Name)
+		server.Timer(current.name)
 	}
 	for _, s := range disk {
 		s.checkSaved()
 	}
-	out := append(appendValue([]byte(`{"memory":`), memory, "Memory"), `,"effects":[`...)
-	return append(append(out, bytes.Join(effects, []byte(","))...), "]}"...)
+	output = append(appendValue(append(output[:0], `{"memory":`...), memory, "Memory"), `,"effects":[`...)
+	output = append(append(output, bytes.TrimSuffix(effects, []byte(","))...), "]}"...)
+	return output
+}
+
+// read takes one field of the call from the start of data, and returns the rest.
+func (c *call) read(key, data string) string {
+	if key == "disk" {
+		return eachItem(data, c.readDiskField)
+	}
+	end := valueEnd(data)
+	switch value := data[:end]; key {
+	case "id":
+		c.id = unquote(value)
+	case "handler":
+		c.handler = unquote(value)
+	case "from":
+		c.from = unquote(value)
+	case "name":
+		c.name = unquote(value)
+	case "servers":
+		decode(value, reflect.ValueOf(&c.servers).Elem())
+	case "lines":
+		c.lines = value == "true"
+	case "body":
+		c.body = value
+	case "memory":
+		c.memory = value
+	}
+	return data[end:]
+}
+
+func (c *call) readDiskField(name, data string) string {
+	if key := [2]string{c.id, name}; data[0] == '[' {
+		if lists[key] == nil {
+			lists[key] = &list{}
+		}
+		c.lists[name], c.disk[name] = lists[key], lists[key].read(data)
+	} else {
+		c.disk[name] = data[:valueEnd(data)]
+	}
+	return data[len(c.disk[name]):]
+}
+
+func kindOf(message string) string {
+	if rest := strings.TrimPrefix(message, `{"kind":`); len(rest) < len(message) {
+		return unquote(rest[:valueEnd(rest)])
+	}
+	var header struct{ Kind string }
+	decode(message, reflect.ValueOf(&header).Elem())
+	return header.Kind
+}
+
+// list is a list on the disk. A log is long and mostly changes at its end, so the work on its first items is reused.
+type list struct {
+	json  string
+	ends  []int         // Where each item ends in json.
+	items reflect.Value // A slice of the first items. Handlers only get copies of it.
+	spare reflect.Value // Room for such a copy, which saves the garbage collector a lot of work.
+}
+
+// read replaces the list with the one at the start of data, and returns its JSON.
+func (l *list) read(data string) string {
+	// Without the next character, the item 1 could be the start of 12.
+	kept := sort.Search(len(l.ends), func(i int) bool {
+		end := l.ends[i]
+		return end >= len(data) || data[:end] != l.json[:end] || data[end] != ',' && data[end] != ']'
+	})
+	if l.items.IsValid() && l.items.Len() > kept {
+		l.items.SetLen(kept)
+	}
+	l.ends = l.ends[:kept]
+	rest := skipSeparators(data[l.start(kept):])
+	for rest[0] != ']' {
+		rest = rest[valueEnd(rest):]
+		l.ends = append(l.ends, len(data)-len(rest))
+		rest = skipSeparators(rest)
+	}
+	l.json = data[:len(data)-len(rest)+1]
+	return l.json
+}
+
+// start returns where the JSON before an item ends, without the comma.
+func (l *list) start(index int) int {
+	if index == 0 {
+		return len("[")
+	}
+	return l.ends[index-1]
+}
+
+// decode sets a slice to a copy of all items.
+func (l *list) decode(slice reflect.Value) {
+	if !l.items.IsValid() {
+		l.items = reflect.New(slice.Type()).Elem()
+	}
+	for i := l.items.Len(); i < len(l.ends); i++ {
+		l.items.Set(reflect.Append(l.items, reflect.Zero(slice.Type().Elem())))
+		// Without the clone, the item's strings would keep the whole call in memory.
+		decode(strings.Clone(skipSeparators(l.json[l.start(i):l.ends[i]])), l.items.Index(i))
+	}
+	count := len(l.ends)
+	if !l.spare.IsValid() || l.spare.Len() <= count {
+		l.spare = reflect.MakeSlice(slice.Type(), 2*count+1, 2*count+1)
+	}
+	reflect.Copy(l.spare, l.items)
+	// There's room to append one item. Nothing of an earlier call can be reached.
+	l.spare.Index(count).Set(reflect.Zero(slice.Type().Elem()))
+	slice.Set(l.spare.Slice3(0, count, count+1))
+}
+
+// encode appends a slice's JSON, and copies that of the items that are still as decode has left them.
+func (l *list) encode(out []byte, slice reflect.Value, label string) []byte {
+	size := int(slice.Type().Elem().Size())
+	// Flat items are equal if their bytes are. Comparing them with reflection would be as slow as encoding them.
+	first := func(slice reflect.Value, count int) []byte {
+		return unsafe.Slice((*byte)(slice.UnsafePointer()), count*size)
+	}
+	kept := sort.Search(len(l.ends), func(i int) bool {
+		return i >= slice.Len() || !bytes.Equal(first(slice, i+1), first(l.items, i+1))
+	})
+	return appendItems(append(out, l.json[:l.start(kept)]...), slice, kept, label)
+}
+
+// isFlat says whether copies of a value share nothing that can change.
+func isFlat(t reflect.Type) bool {
+	result, isKnown := flat[t]
+	if !isKnown {
+		result = contents(t) == nil
+		for i := 0; t.Kind() == reflect.Struct && i < t.NumField(); i++ {
+			result = result && isFlat(t.Field(i).Type)
+		}
+		flat[t] = result
+	}
+	return result
 }
 
 // load gives the node the current call's state.
 func (n *Node[M, D]) load() (memory reflect.Value, disk []stored) {
-	*n = Node[M, D]{ID: current.ID, Servers: current.Servers, Memory: new(M), Disk: new(D)}
+	*n = Node[M, D]{ID: current.id, Servers: current.servers, Memory: new(M), Disk: new(D)}
 	for _, server := range n.Servers {
 		if server != n.ID {
 			n.Peers = append(n.Peers, server)
 		}
 	}
 	memory = reflect.ValueOf(&n.Memory).Elem()
-	if current.Handler == "start" {
+	if current.handler == "start" {
 		makeMaps(memory.Elem())
 	} else {
-		decode(string(current.Memory), memory)
+		decode(current.memory, memory)
 	}
 	d := reflect.ValueOf(n.Disk).Elem()
 	for _, f := range fieldsOf(d.Type()) {
@@ -298,7 +436,11 @@ func (s *Stored[T]) name() string {
 
 // encode returns JSON that stays valid until the next field is encoded.
 func (s *Stored[T]) encode() []byte {
-	scratch = appendValue(scratch[:0], reflect.ValueOf(&s.value).Elem(), s.field.label)
+	if value := reflect.ValueOf(&s.value).Elem(); s.list != nil && !value.IsNil() {
+		scratch = s.list.encode(scratch[:0], value, s.field.label)
+	} else {
+		scratch = appendValue(scratch[:0], value, s.field.label)
+	}
 	return scratch
 }
 
@@ -311,18 +453,18 @@ func (s *Stored[T]) checkSaved() {
 
 // emit records the effect {verb: target, key: value}.
 func emit(verb, target, key string, value []byte) {
-	if len(effects) == maxEffects {
+	if emitted++; emitted > maxEffects {
 		fail("This handler has more than %d writes, messages, timers and log lines. Is it in an endless loop?", maxEffects)
 	}
-	out := append(make([]byte, 0, 64+len(value)), '{')
+	out := append(effects, '{')
 	out = appendString(appendKey(out, verb), target)
 	if value != nil {
 		out = append(appendKey(out, key), value...)
 	}
-	if current.Lines && (verb == "write" || verb == "send" || verb == "reply") {
+	if current.lines && (verb == "write" || verb == "send" || verb == "reply") {
 		out = appendString(appendKey(out, "at"), place(debug.Stack()))
 	}
-	effects = append(effects, append(out, '}'))
+	effects = append(out, "},"...)
 }
 
 func fail(format string, args ...any) { panic(fmt.Sprintf(format, args...)) }
@@ -516,14 +658,7 @@ func appendValue(out []byte, v reflect.Value, label string) []byte {
 	case kind == reflect.Pointer:
 		out = appendValue(out, v.Elem(), label)
 	case kind == reflect.Slice || kind == reflect.Array:
-		out = append(out, '[')
-		for i := 0; i < v.Len(); i++ {
-			if i > 0 {
-				out = append(out, ',')
-			}
-			out = appendValue(out, v.Index(i), label)
-		}
-		out = append(out, ']')
+		out = appendItems(append(out, '['), v, 0, label)
 	case kind == reflect.Map:
 		out = appendMap(out, v, label)
 	default:
@@ -531,6 +666,17 @@ func appendValue(out []byte, v reflect.Value, label string) []byte {
 	}
 	depth--
 	return out
+}
+
+// appendItems writes the rest of a list, from the item with this index on.
+func appendItems(out []byte, v reflect.Value, index int, label string) []byte {
+	for ; index < v.Len(); index++ {
+		if index > 0 {
+			out = append(out, ',')
+		}
+		out = appendValue(out, v.Index(index), label)
+	}
+	return append(out, ']')
 }
 
 func appendFields(out []byte, v reflect.Value) []byte {
@@ -589,7 +735,7 @@ func marshal(value any) []byte {
 // and fits the type, because appendValue or the lab wrote it. That makes it several times faster than encoding/json.
 func decode(data string, v reflect.Value) string {
 	switch kind := v.Kind(); {
-	case data[0] == 'n' && v.Type() != rawType:
+	case data[0] == 'n':
 		return data[len("null"):]
 	case kind == reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))
@@ -628,7 +774,7 @@ func decode(data string, v reflect.Value) string {
 		})
 	}
 	end := valueEnd(data)
-	if data[0] == '"' && v.Type() != rawType {
+	if data[0] == '"' {
 		v.SetString(unquote(data[:end]))
 	} else {
 		setScalar(v, data[:end])
