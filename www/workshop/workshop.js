@@ -166,6 +166,8 @@ class Workshop {
   }
 
   #reported(job, report) {
+    // The test that failed last time can fail again while earlier ones still run. The learner may be reading about it already.
+    const isSameFailure = Boolean(report.failure) && report.failure.test === job.report?.failure?.test;
     Object.assign(job, { report, isRunning: !report.is_finished });
     // Code that's too large would also make the run and the hand-in too large.
     const isKept = report.is_finished && job.code.length <= FILE_BYTES_MAX;
@@ -174,13 +176,13 @@ class Workshop {
     const { failure } = report;
     // While tests fail, a learner can add any number of lines to look for the bug.
     if (report.is_finished && !failure) job.error = report.rejection;
-    if (failure?.line && job.code === this.#editor.code) this.#editor.mark(failure.line, sentence(this.#say(failure.why)));
+    if (report.is_finished && failure?.line && job.code === this.#editor.code) this.#editor.mark(failure.line, sentence(this.#say(failure.why)));
     if (isKept && job.isOwn && !job.isAttack) {
       // A test's hint wouldn't help with an exception.
       this.#page.tested(job.code, job.error ? "too-many-lines" : failure?.context ? "exception" : failure?.test);
     }
-    this.#draw();
-    this.#parts.tests.querySelector("[data-status=failed], [data-status=running]")?.scrollIntoView({ block: "nearest" });
+    this.#draw(isSameFailure);
+    if (!isSameFailure) this.#parts.tests.querySelector(`[data-status=${failure ? "failed" : "running"}]`)?.scrollIntoView({ block: "nearest" });
   }
 
   #stop() {
@@ -250,11 +252,15 @@ class Workshop {
     this.#parts.menu.style.inset = `${bottom + 4}px ${innerWidth - right}px auto auto`;
   }
 
-  #draw() {
+  #draw(keepsFailure = false) {
     const { report, isRunning } = this.#job;
     this.#parts.attack.textContent = this.#say(isRunning ? "workshop-stop" : "workshop-attack");
     // While the same tests start again, the old list keeps the editor from jumping.
-    if (report) this.#parts.tests.replaceChildren(testList(report, this.#say, { page: this.#page, goTo: line => this.#editor.goTo(line) }));
+    const list = report && testList(report, this.#say, { page: this.#page, goTo: line => this.#editor.goTo(line) });
+    if (keepsFailure) {
+      const items = [...list.children];
+      this.#parts.tests.querySelectorAll("[data-test]").forEach((item, index) => item.dataset.status === "failed" || item.replaceWith(items[index]));
+    } else if (list) this.#parts.tests.replaceChildren(list);
     else if (!isRunning) this.#parts.tests.replaceChildren();
     this.#drawSummary();
   }

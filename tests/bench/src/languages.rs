@@ -21,10 +21,10 @@ fn seconds(command: Option<&str>) -> Result<f64> {
     let program = command.map(|command| quorum_javascript::External::new(Default::default(), Some(command.to_owned())));
     let script = fs::read_to_string(Path::new(ROOT).join("lessons/lab-raft/solution.js"))?;
     let assignment = Assignment { contract: Contract::Kv, servers: 3, tests: None, budget: None };
-    let judge = Judge::tests(&assignment, &program.as_ref().map_or(script, |program| program.code()))
-        .map_err(|why| anyhow!("{why}"))?;
+    let code = program.as_ref().map_or(script, |program| program.code());
     let start = Instant::now();
-    let progress = quorum_programs::judge(judge, launch.as_ref().zip(program.as_ref()), |_| true);
+    let progress =
+        quorum_programs::judge(move || Judge::tests(&assignment, &code), launch.zip(program), None, |_| true);
     ensure!(progress.map_err(|fault| anyhow!("{fault:?}"))?.report.failure.is_none(), "{command:?} fails a test");
     Ok(start.elapsed().as_secs_f64())
 }
@@ -42,8 +42,9 @@ pub fn section() -> Result<Section> {
     let (javascript, go) = (seconds(None)?, seconds(Some(&format!("'{}'", built.display())))?);
     let python = seconds(Some("PYTHONPATH=python python3 -B python/raft/solution.py"))?;
     let rows = vec![
+        Row::at_most("JavaScript, on all cores", "s", 5.0, javascript),
         Row::at_most("Go (target: JavaScript in the same run)", "s", javascript, go),
-        Row::at_most("Python", "s", 60.0, python),
+        Row::at_most("Python (target: twice that)", "s", 2.0 * javascript, python),
     ];
     Ok(Section { title: "The tests of the Raft lab's log, native".to_owned(), rows })
 }

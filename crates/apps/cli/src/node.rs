@@ -80,6 +80,9 @@ pub struct Target {
     #[arg(long, value_name = "SECONDS")]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=SECONDS_MAX))]
     time_limit: Option<u32>,
+    /// The number of threads, up to 8. The grader uses one. The results are the same [default: one per core].
+    #[arg(long)]
+    threads: Option<usize>,
 }
 
 fn parse_contract(name: &str) -> Result<Contract, String> {
@@ -153,7 +156,7 @@ pub fn run(command: &NodeCommand) -> Result<Outcome> {
 fn judge(
     target: &Target,
     limit: TimeLimit,
-    prepare: impl FnOnce(&Assignment, &str) -> Result<Judge, Text> + Send + 'static,
+    prepare: impl Fn(&Assignment, &str) -> Result<Judge, Text> + Send + Sync + 'static,
 ) -> Result<Outcome> {
     let (assignment, step) = target.assignment()?;
     let (code, program) = if let Some(file) = target.file() {
@@ -170,7 +173,7 @@ fn judge(
         let program = launch.program();
         (program.code(), Some((launch, program)))
     };
-    let judge = TimedJudge::start(limit, program, move || prepare(&assignment, &code));
+    let judge = TimedJudge::start(limit, program, target.threads, move || prepare(&assignment, &code));
     let mut judge = judge.map_err(|why| anyhow!(say(&why)))?;
     for index in 0..judge.report().tests.len() {
         let spinner = ProgressBar::new_spinner();

@@ -2,7 +2,6 @@
 
 use std::{
     sync::mpsc::{self, Receiver, RecvTimeoutError},
-    thread,
     time::{Duration, Instant},
 };
 
@@ -10,8 +9,6 @@ use quorum_javascript::{External, Judge, Report};
 use quorum_kernel::Text;
 use quorum_programs::{Fault, Launch, Progress};
 
-/// The same as a main thread's stack, in bytes.
-const STACK_BYTES: usize = 8 << 20;
 /// How many reports the thread can be ahead.
 const REPORTS_MAX: usize = 64;
 
@@ -36,18 +33,14 @@ impl TimedJudge {
     pub fn start(
         limit: TimeLimit,
         program: Option<(Launch, External)>,
-        prepare: impl FnOnce() -> Result<Judge, Text> + Send + 'static,
+        threads: Option<usize>,
+        prepare: impl Fn() -> Result<Judge, Text> + Send + Sync + 'static,
     ) -> Result<Self, Text> {
         let (sender, reports) = mpsc::sync_channel(REPORTS_MAX);
-        let work = move || {
-            let report = |progress| sender.send(Ok(progress)).is_ok();
-            let last = prepare().map_err(Fault::from).and_then(|judge| {
-                report(Progress { report: judge.report().clone(), recap: None });
-                quorum_programs::judge(judge, program.as_ref().map(|(launch, program)| (launch, program)), report)
-            });
+        quorum_programs::spawn(move || {
+            let last = quorum_programs::judge(prepare, program, threads, |progress| sender.send(Ok(progress)).is_ok());
             sender.send(last).is_ok()
-        };
-        thread::Builder::new().stack_size(STACK_BYTES).spawn(work).expect("a thread can be started");
+        });
         let progress = reports.recv().expect("the judge sends a first report").map_err(|fault| fault.why)?;
         Ok(Self { limit, started: Instant::now(), reports, progress })
     }

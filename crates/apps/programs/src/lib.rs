@@ -23,6 +23,6 @@ pub use language::Language;
 pub use live::Live;
 pub use probe::check_library;
 pub use process::Launch;
-pub use session::{PROGRAM_TIME, Progress, judge, too_slow};
+pub use session::{PROGRAM_TIME, Progress, judge, spawn, too_slow};
 pub use sources::{Files, source_files};
 pub use toolchain::working_python;

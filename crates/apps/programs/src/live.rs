@@ -3,7 +3,6 @@
 use std::{
     collections::BTreeMap,
     sync::{Arc, Mutex},
-    thread,
     time::{Duration, Instant},
 };
 
@@ -17,8 +16,6 @@ use crate::{Fault, Launch, Progress, process::Process, session};
 
 /// Tests stop if no page has asked about them for this long. A tab in the background only asks once a minute.
 const PATIENCE: Duration = Duration::from_secs(90);
-/// The same as a main thread's stack, in bytes.
-const STACK_BYTES: usize = 8 << 20;
 
 /// A request from `www/workshop/workshop-local.js`, or from the stage's engine.
 #[derive(Deserialize)]
@@ -84,20 +81,16 @@ impl Live {
         *last += 1;
         jobs.insert(*last, Job { asked: Instant::now(), progress: None });
         let (live, number) = (self.clone(), *last);
-        let work = move || live.update(number, live.test(number, &assignment, attack));
-        thread::Builder::new().stack_size(STACK_BYTES).spawn(work).expect("a thread can be started");
+        session::spawn(move || live.update(number, live.test(number, assignment, attack)));
         Ok(number)
     }
 
-    fn test(&self, number: u64, assignment: &Assignment, attack: bool) -> Result<Progress, Fault> {
+    fn test(&self, number: u64, assignment: Assignment, attack: bool) -> Result<Progress, Fault> {
         let program = self.launch.program();
         let code = program.code();
-        let judge = if attack {
-            Judge::attack(assignment, &code, 0..Judge::ATTACK_SEEDS)
-        } else {
-            Judge::tests(assignment, &code)
-        };
-        session::judge(judge?, Some((&self.launch, &program)), |progress| self.update(number, Ok(progress)))
+        let prepare = move || Judge::usual(&assignment, &code, attack);
+        let program = Some((self.launch.clone(), program));
+        session::judge(prepare, program, None, |progress| self.update(number, Ok(progress)))
     }
 
     /// Returns whether a page still waits for the job.

@@ -6,7 +6,7 @@ use std::{
     io::{self, BufRead, BufReader, Read, Write},
     path::PathBuf,
     process::{Child, ChildStdin, ChildStdout, Command, Stdio},
-    sync::{Arc, Mutex, mpsc},
+    sync::{Arc, Mutex, atomic::AtomicBool, mpsc},
     thread::{self, JoinHandle},
     time::{Duration, Instant},
 };
@@ -43,6 +43,8 @@ pub struct Launch {
     pub(crate) confinement: Option<Confinement>,
     /// When it's stopped, whatever it's doing.
     pub(crate) deadline: Option<Instant>,
+    /// Once this is set, the tests make no more calls.
+    pub(crate) is_canceled: Arc<AtomicBool>,
 }
 
 impl Launch {
@@ -156,7 +158,7 @@ impl Process {
 
     /// Sends a call, and returns the answer.
     pub fn ask(&mut self, call: &str) -> Result<String, Fault> {
-        let Some(line) = self.exchange(&format!("{call}\n"), CALL_TIME) else {
+        let Some(line) = self.exchange(&[call, "\n"].concat(), CALL_TIME) else {
             let why = if self.stop() { text!("node-mistake-time") } else { text!("node-program-exited") };
             return Err(self.with_errors(Fault::from(why).with_call(call)));
         };

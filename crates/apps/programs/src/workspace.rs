@@ -98,7 +98,7 @@ impl Workspace {
             folder: Some(self.project()),
             environment: Some(environment),
             confinement: Some(confinement),
-            deadline: None,
+            ..Launch::default()
         }
     }
 }

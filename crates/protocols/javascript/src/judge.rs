@@ -42,9 +42,9 @@ pub struct Assignment {
 /// The results so far.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Report {
-    /// All tests, from easy to hard. Those after the first failure don't run.
+    /// All tests, from easy to hard. Those after the first failure count as not run.
     pub tests: Vec<TestReport>,
-    /// Why a test failed, if one did.
+    /// Why a test failed, if one did. Until the report is finished, an earlier test's failure can replace it.
     pub failure: Option<Failure>,
     /// Whether nothing is left to run.
     pub is_finished: bool,
@@ -96,19 +96,24 @@ pub struct Failure {
 }
 
 /// Runs tests one after the other, a little at a time.
+///
+/// The tests are cut into independent parts. On other cores, equal judges can check the later ones ([`Judge::passes`]), and
+/// this one skips those that pass. It finds every failure itself, so its last report doesn't depend on that help.
 pub struct Judge {
     choice: Choice,
     contract: Contract,
     budget: Option<Budget>,
     /// The tests, each with its seeds.
     tests: Vec<(&'static Test, Range<u64>)>,
-    /// The index of the running test.
-    current: usize,
+    /// The parts before the failure, each with the index of its test and the seeds that are left.
+    parts: Vec<(usize, Range<u64>)>,
+    /// The index of the test that runs right after the first one.
+    preferred: Option<usize>,
     search: Option<Box<dyn RunningSearch>>,
     enumeration: Option<Enumeration>,
     corpus: aim::Corpus,
-    long_runs: aim::LongRuns,
-    slow_followers: aim::SlowFollowers,
+    /// The requests that the endings of a long run share.
+    prefix: Option<aim::Prefix>,
     report: Report,
 }
 
@@ -149,6 +154,11 @@ impl Judge {
         Self::new(assignment, code, own.chain(aimed).chain(repeated).collect())
     }
 
+    /// Prepares the tests, or an attack with the usual seeds. Fails if the assignment isn't valid.
+    pub fn usual(assignment: &Assignment, code: &str, is_attack: bool) -> Result<Self, Text> {
+        if is_attack { Self::attack(assignment, code, 0..Self::ATTACK_SEEDS) } else { Self::tests(assignment, code) }
+    }
+
     fn new(assignment: &Assignment, code: &str, tests: Vec<(&'static Test, Range<u64>)>) -> Result<Self, Text> {
         let Assignment { contract, servers, budget, .. } = *assignment;
         if let Some(required) = required_servers(contract).filter(|required| *required != servers) {
@@ -165,18 +175,19 @@ impl Judge {
             status: TestStatus::Waiting,
             progress: None,
         };
+        let parts = tests.iter().enumerate().flat_map(|(at, (test, seeds))| test.parts(seeds).map(move |it| (at, it)));
         let report = Report { tests: tests.iter().map(waiting).collect(), failure: None, is_finished: false };
         Ok(Self {
             choice,
             contract,
             budget,
+            parts: parts.collect(),
             tests,
-            current: 0,
+            preferred: None,
             search: None,
             enumeration: None,
             corpus: aim::Corpus::default(),
-            long_runs: aim::LongRuns::default(),
-            slow_followers: aim::SlowFollowers::default(),
+            prefix: None,
             report,
         })
     }
@@ -194,14 +205,81 @@ impl Judge {
         self.report
     }
 
+    /// Runs this test early, because it's likely to fail. If it does, the tests before it still run.
+    pub fn prefer(&mut self, id: &str) {
+        self.preferred = self.tests.iter().position(|(test, _)| test.id == id);
+    }
+
+    /// The parts that other judges can check, from the last one backward. There are none until the first test has
+    /// passed, because the others rely on that.
+    pub fn spare_parts(&self) -> Vec<usize> {
+        self.open_parts().skip(1).filter(|_| self.report.tests[0].status == TestStatus::Passed).collect()
+    }
+
+    /// Checks one of another judge's spare parts. Gives up if `goes_on` returns false.
+    pub fn passes(&mut self, part: usize, mut goes_on: impl FnMut() -> bool) -> bool {
+        while !self.parts[part].1.is_empty() {
+            if !goes_on() || self.play(part).is_some() {
+                return false;
+            }
+        }
+        true
+    }
+
+    /// Skips a part that has passed in another judge.
+    pub fn skip(&mut self, part: usize) {
+        let is_current = self.open_parts().next() == Some(part);
+        self.enumeration.take_if(|_| is_current);
+        if let Some((index, _)) = self.parts.get(part).filter(|(_, seeds)| !seeds.is_empty()).cloned() {
+            self.parts[part].1 = 0..0;
+            self.show_progress(index);
+        }
+    }
+
     /// Runs one seed, or a slice of the search.
     pub fn advance(&mut self) {
-        let Some((test, seeds)) = self.tests.get_mut(self.current).filter(|_| !self.report.is_finished) else { return };
-        let (test, shown) = (*test, &mut self.report.tests[self.current]);
+        let Some(part) = self.open_parts().next() else { return };
+        let (index, failure) = (self.parts[part].0, self.play(part));
+        let Some(failure) = failure else { return self.show_progress(index) };
+        self.parts.truncate(part);
+        for later in &mut self.report.tests[index + 1..] {
+            (later.status, later.progress) = (TestStatus::Waiting, None);
+        }
+        self.show_progress(index);
+        self.report.tests[index].status = TestStatus::Failed;
+        self.report.failure = Some(failure);
+    }
+
+    /// The parts that are left, in the order in which this judge runs them.
+    fn open_parts(&self) -> impl Iterator<Item = usize> {
+        let open = |is_early| {
+            let parts = self.parts.iter().enumerate().filter(|(_, (_, seeds))| !seeds.is_empty());
+            parts.filter(move |(_, (index, _))| (*index == 0 || Some(*index) == self.preferred) == is_early)
+        };
+        open(true).chain(open(false)).map(|(part, _)| part)
+    }
+
+    fn show_progress(&mut self, index: usize) {
+        let own = self.parts.iter().filter(|(other, _)| *other == index);
+        let left: u64 = own.map(|(_, seeds)| seeds.end - seeds.start).sum();
+        let (method, shown) = (self.tests[index].0.method, &mut self.report.tests[index]);
+        shown.status = if left == 0 { TestStatus::Passed } else { TestStatus::Running };
+        shown.progress = match method {
+            Method::Search => shown.progress.take(),
+            _ if method.aims() => (left > 0).then(|| text!("node-events-left", events = left)),
+            _ => (left > 0).then(|| text!("node-seeds-left", seeds = left)),
+        };
+        self.report.is_finished = self.parts.iter().all(|(_, seeds)| seeds.is_empty());
+    }
+
+    fn play(&mut self, part: usize) -> Option<Failure> {
+        let (index, seeds) = &mut self.parts[part];
+        let ((test, all), shown) = (self.tests[*index].clone(), &mut self.report.tests[*index]);
+        self.prefix.take_if(|_| seeds.start == all.start);
         let size = test.size(seeds.start);
         let choice =
             &Choice { servers: size.unwrap_or(self.choice.servers), clients: test.clients, ..self.choice.clone() };
-        let failure = match test.method {
+        let (why, recording) = match test.method {
             Method::Script(script) => seeds.next().and_then(|seed| Trial::run(choice, self.contract, seed, script)),
             Method::Sweep(faults) => seeds.next().and_then(|seed| {
                 let finding = sweep_seed_within::<JavaScript>(choice, seed, faults)?;
@@ -221,13 +299,15 @@ impl Judge {
                 aim::run(choice, |dice, members| aim::plans::any(dice, members, self.contract), seed)
             }),
             Method::Minority => spend(seeds, |seed| aim::run_minority(choice, seed)),
-            Method::Long => spend(seeds, |seed| self.long_runs.run(choice, seed)),
-            Method::SlowFollowers => seeds.next().and_then(|seed| self.slow_followers.run(choice, seed)),
+            Method::Long => spend(seeds, |seed| aim::run_long(&mut self.prefix, choice, seed, seed - all.start)),
+            Method::SlowFollowers => {
+                seeds.next().and_then(|seed| aim::run_slow_followers(&mut self.prefix, choice, seed))
+            }
             Method::Enumerate(runs) => {
                 let enumeration = self.enumeration.get_or_insert_with(|| Enumeration::new(runs));
                 let failure = enumeration.advance(choice);
                 *seeds = 0..enumeration.left();
-                self.enumeration.take_if(|_| seeds.is_empty());
+                self.enumeration.take_if(|_| seeds.is_empty() || failure.is_some());
                 failure
             }
             Method::Search => {
@@ -239,27 +319,9 @@ impl Judge {
                 }
                 if let Some(SearchResult::Found(found)) = result { Some((found.detail, found.recording)) } else { None }
             }
-        };
-        shown.status = match failure {
-            Some(_) => TestStatus::Failed,
-            None if seeds.is_empty() => TestStatus::Passed,
-            None => TestStatus::Running,
-        };
-        if !matches!(test.method, Method::Search) {
-            let left = seeds.end.saturating_sub(seeds.start);
-            let left = if test.method.aims() {
-                text!("node-events-left", events = left)
-            } else {
-                text!("node-seeds-left", seeds = left)
-            };
-            shown.progress = (shown.status == TestStatus::Running).then_some(left);
-        }
-        self.current += usize::from(shown.status == TestStatus::Passed);
-        self.report.is_finished = failure.is_some() || self.current == self.tests.len();
-        self.report.failure = failure.map(|(why, recording)| {
-            let why = if size.is_some() { in_own_cluster(why, &recording) } else { why };
-            Failure::of(test.id, why, recording)
-        });
+        }?;
+        let why = if size.is_some() { in_own_cluster(why, &recording) } else { why };
+        Some(Failure::of(test.id, why, recording))
     }
 }
 
@@ -282,7 +344,7 @@ fn spend(steps: &mut Range<u64>, run: impl FnOnce(u64) -> aim::Verdict) -> Optio
     verdict.err().map(|failure| *failure)
 }
 
-fn replay(recording: &Recording) -> History {
+pub(crate) fn replay(recording: &Recording) -> History {
     recording.replay_with(ProtocolInfo::of::<JavaScript>()).expect("the run was just recorded").history
 }
 

@@ -3,12 +3,13 @@
 mod turning_point;
 
 use quorum_kernel::{Effect, Text, TraceEvent, text};
-use quorum_sim::{Erased, History, ProtocolInfo, Recording};
+use quorum_sim::{Erased, History, Recording};
 use serde::Serialize;
 
 use crate::{
     External, Failure, JavaScript, Place,
     inspect::cut,
+    judge::replay,
     server::{Call, LoadedProgram, observe},
 };
 
@@ -42,13 +43,9 @@ impl Failure {
         self.recording.scenario.program.as_ref().map_or("", |program| &program.code)
     }
 
-    fn replay(&self) -> History {
-        self.recording.replay_with(ProtocolInfo::of::<JavaScript>()).expect("the run was just recorded").history
-    }
-
     /// Plays the run again, and asks the code for its lines.
     pub fn recap(&self) -> Recap {
-        let (mut history, mut program) = (self.replay(), LoadedProgram::with_lines(self.code()));
+        let (mut history, mut program) = (replay(&self.recording), LoadedProgram::with_lines(self.code()));
         let (last, turning_point) = (history.len(), turning_point::find(&history, self.property));
         let first = last.saturating_sub(EVENTS_MAX);
         let tell = |event: u32| {
@@ -80,7 +77,7 @@ impl Failure {
     /// The program with all of its answers in this run. `None` for JavaScript.
     pub fn recorded_program(&self) -> Option<External> {
         let mut program = External::parse(self.code())?;
-        for call in observe(|| drop(self.replay())) {
+        for call in observe(|| drop(replay(&self.recording))) {
             let _kept = program.record(&call);
         }
         Some(program)

@@ -77,8 +77,8 @@ pub fn javascript(project: &Project) -> Result<()> {
     ];
     shell::run(project.command("node").arg(&tsc).args(options).args(&files))?;
     // These ask for the check with `@ts-check`, because they import files without types.
-    let workshop =
-        ["api", "elements", "language", "local", "recap"].map(|name| format!("www/workshop/workshop-{name}.js"));
+    let workshop = ["api", "elements", "judge", "language", "local", "recap"]
+        .map(|name| format!("www/workshop/workshop-{name}.js"));
     let others = [
         "crates/tools/on-demand/src/fetch.js",
         "crates/tools/xtask/src/serve/reload.js",

@@ -76,6 +76,15 @@ fn rust_solves_the_labs_that_have_a_starter() {
     LABS[..2].iter().for_each(|lab| solves(Rust, lab));
 }
 
+/// The server has a bug that several late tests find, and no library: it speaks version 1 of the protocol itself.
+#[test]
+fn any_number_of_threads_finds_the_same_run() {
+    let project = Project::new(Python, "at-most-once");
+    project.write("plain.py", ours("tests/labs/version-1.py"));
+    let printed = [1, 8].map(|n| project.run(&format!("node test --contract kv --threads {n} -- python3 plain.py"), 1));
+    assert!(printed[0] == printed[1] && printed[0].contains("FAILED   late-copies "), "{printed:#?}");
+}
+
 #[test]
 fn a_library_with_wrong_effects_fails_its_check() {
     let project = Project::new(Python, "lock");

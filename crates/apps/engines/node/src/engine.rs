@@ -3,6 +3,8 @@
 //! The page starts it in one worker for the stage, and in another one to test code, check a lesson or grade. That way,
 //! QuickJS is only downloaded once.
 
+use std::cell::RefCell;
+
 use quorum_engine::now_ms;
 use quorum_javascript::{Failure, JavaScript, Judge, Recap, Report, Runner};
 use quorum_kernel::Text;
@@ -13,28 +15,31 @@ use wasm_bindgen::{JsValue, prelude::wasm_bindgen};
 /// The time between two reports, in milliseconds.
 const REPORT_EVERY_MS: f64 = 100.0;
 
-/// A request from `www/workshop/judge.js`. To cancel it, the page terminates the worker.
+/// A request from `www/workshop/workshop-judge.js`. Each gets one reply. To cancel it, the page terminates the worker.
 #[derive(Deserialize)]
-struct JudgeRequest {
-    /// The text of `lesson.json`.
-    lesson: String,
-    /// The index of the `write` step.
-    step: usize,
-    code: String,
-    /// Whether to attack the code instead of testing it.
-    attack: bool,
-    /// In a repair task: the server that the learner was given.
-    given: Option<String>,
+#[serde(rename_all = "kebab-case")]
+enum JudgeRequest {
+    /// The text of `lesson.json`, and the index of its `write` step. `given` is the learner's server in a repair task,
+    /// and `failed` is the test that has failed last time.
+    Start { lesson: String, step: usize, code: String, attack: bool, given: Option<String>, failed: Option<String> },
+    /// Skips these parts, and runs the tests until the next report.
+    Continue(Vec<usize>),
+    /// Asks whether a spare part of another worker passes.
+    Help(usize),
 }
+
+thread_local!(static JUDGE: RefCell<Option<Judge>> = const { RefCell::new(None) });
 
 /// A report as the workshop reads it.
 #[derive(Serialize)]
 struct Progress<'a> {
     #[serde(flatten)]
     report: &'a Report,
+    /// Only the first report with a failure has its recap.
     recap: Option<Recap>,
-    /// Why the code doesn't count as a repair, even if it passes.
-    rejection: Option<&'a Text>,
+    /// In the first report: why the code doesn't count as a repair, even if it passes.
+    rejection: Option<Text>,
+    spare: Vec<usize>,
 }
 
 #[wasm_bindgen]
@@ -76,7 +81,9 @@ fn main() {
     }
     quorum_engine::serve_with::<JavaScript>("", |json| {
         match (serde_json::from_str(json), serde_json::from_str(json)) {
-            (Ok(request), _) => judge(&request).unwrap_or_else(|why| send(&Err::<(), _>(why))),
+            (Ok(request), _) => {
+                JUDGE.with_borrow_mut(|it| judge(request, it)).unwrap_or_else(|why| send(&Err::<(), _>(why)))
+            }
             (_, Ok(ToolRequest::Check(lesson))) => send(&Ok::<_, Text>(quorum_javascript::check_json(&lesson))),
             (_, Ok(ToolRequest::Grade { lesson, hand_in })) => send(&quorum_javascript::grade(&lesson, &hand_in)),
             (_, Ok(ToolRequest::Capture(_) | ToolRequest::Solve(_) | ToolRequest::Author(_)) | Err(_)) => return false,
@@ -85,28 +92,33 @@ fn main() {
     });
 }
 
-fn judge(JudgeRequest { lesson, step, code, attack, given }: &JudgeRequest) -> Result<(), Text> {
-    let lesson = Lesson::parse(lesson).map_err(LessonFault::into_problem)?;
-    let assignment = quorum_javascript::assignment(&lesson, *step).ok_or_else(|| Text::new("problem-engine"))?;
-    let mut judge = if *attack {
-        Judge::attack(&assignment, code, 0..Judge::ATTACK_SEEDS)?
-    } else {
-        Judge::tests(&assignment, code)?
-    };
-    let repair = lesson.steps[*step].repair().zip(given.as_ref());
-    let rejection = repair.and_then(|(task, given)| quorum_javascript::check_changes(task, given, code).err());
-    loop {
-        let report = judge.report();
-        let recap = report.failure.as_ref().map(Failure::recap);
-        send(&Ok::<_, Text>(Progress { report, recap, rejection: rejection.as_ref() }));
-        if judge.report().is_finished {
+fn judge(request: JudgeRequest, slot: &mut Option<Judge>) -> Result<(), Text> {
+    let (judge, recap, rejection) = match (request, slot) {
+        (JudgeRequest::Start { lesson, step, code, attack, given, failed }, slot) => {
+            let lesson = Lesson::parse(&lesson).map_err(LessonFault::into_problem)?;
+            let assignment = quorum_javascript::assignment(&lesson, step).ok_or_else(|| Text::new("problem-engine"))?;
+            let judge = slot.insert(Judge::usual(&assignment, &code, attack)?);
+            failed.inspect(|id| judge.prefer(id));
+            let repair = lesson.steps[step].repair().zip(given);
+            (judge, None, repair.and_then(|(task, given)| quorum_javascript::check_changes(task, &given, &code).err()))
+        }
+        (JudgeRequest::Continue(passed), Some(judge)) => {
+            passed.into_iter().for_each(|part| judge.skip(part));
+            let (end, known) = (now_ms() + REPORT_EVERY_MS, judge.report().failure.as_ref().map(|it| it.test));
+            while now_ms() < end && !judge.report().is_finished {
+                judge.advance();
+            }
+            let recap = judge.report().failure.as_ref().filter(|it| Some(it.test) != known).map(Failure::recap);
+            (judge, recap, None)
+        }
+        (JudgeRequest::Help(part), Some(judge)) => {
+            send(&Ok::<_, Text>(judge.passes(part, || true)));
             return Ok(());
         }
-        let end = now_ms() + REPORT_EVERY_MS;
-        while now_ms() < end && !judge.report().is_finished {
-            judge.advance();
-        }
-    }
+        (_, None) => return Err(Text::new("problem-engine")),
+    };
+    send(&Ok::<_, Text>(Progress { report: judge.report(), recap, rejection, spare: judge.spare_parts() }));
+    Ok(())
 }
 
 fn send(reply: &impl Serialize) {

@@ -18,7 +18,7 @@ use quorum_sim::Recording;
 use cluster::{Cluster, Outcome};
 pub use coverage::Corpus;
 pub use dice::Dice;
-pub use long::{LONG_RUN_EVENTS, LongRuns, SLOW_FOLLOWERS_REQUESTS, SlowFollowers};
+pub use long::{LONG_RUN_EVENTS, LONG_RUN_SHARE, Prefix, SLOW_FOLLOWERS_REQUESTS, run_long, run_slow_followers};
 pub use meter::has_outgrown_limits;
 use shorten::shorten;
 use turn::Turn;

@@ -7,7 +7,7 @@ use quorum_sim::LabeledAction;
 
 use super::{
     aim::{
-        LONG_RUN_EVENTS, SLOW_FOLLOWERS_REQUESTS,
+        LONG_RUN_EVENTS, LONG_RUN_SHARE, SLOW_FOLLOWERS_REQUESTS,
         plans::{self, Plan},
     },
     checkout::Runs,
@@ -15,6 +15,9 @@ use super::{
     trial::{CLIENTS, Outcome, Trial},
 };
 use crate::JavaScript;
+
+/// The most parts of one test.
+const PARTS_MAX: u64 = 8;
 
 pub struct Test {
     pub id: &'static str,
@@ -34,6 +37,19 @@ impl Test {
     /// Its seeds in an assignment.
     pub fn seeds_in(&self, contract: Contract, servers: u8) -> Range<u64> {
         0..self.seeds - if COUNTS_MAJORITIES(contract, servers) { self.spared } else { 0 }
+    }
+
+    /// Cuts its seeds into parts whose runs don't depend on each other.
+    pub fn parts(&self, seeds: &Range<u64>) -> impl Iterator<Item = Range<u64>> + use<> {
+        let (Range { start, end }, count) = (seeds.clone(), seeds.end.saturating_sub(seeds.start).max(1));
+        let length = match self.method {
+            Method::Script(_) | Method::Sweep(_) => count.div_ceil(PARTS_MAX),
+            Method::Long => count.div_ceil(PARTS_MAX).next_multiple_of(LONG_RUN_SHARE),
+            // Each run's seed or start depends on the runs before it.
+            _ => count,
+        };
+        let starts = std::iter::successors(Some(start), move |first| first.checked_add(length));
+        starts.take_while(move |first| *first < end).map(move |first| first..end.min(first.saturating_add(length)))
     }
 
     /// The number of servers in this run, unless it's the assignment's.

@@ -111,6 +111,23 @@ fn each_classic_bug_fails_its_own_test_in_a_short_run() {
     });
 }
 
+/// The lock fails `late-copies` first, but a later test runs early, and another judge checks the parts in between.
+#[test]
+fn help_and_a_preferred_test_leave_the_report_as_it_is() {
+    let code = LOCK.edited(&[("op.id > (lastId[client] ?? 0)", "op.id !== lastId[client]")]);
+    let [alone, mut helper, mut judge] = [(); 3].map(|()| Judge::tests(&LOCK.assignment(None), &code).expect("valid"));
+    judge.prefer("random-faults");
+    while judge.report().failure.is_none() {
+        judge.advance();
+    }
+    assert!(
+        !judge.report().is_finished && judge.report().failure.as_ref().is_some_and(|it| it.test == "random-faults")
+    );
+    let passed = judge.spare_parts().into_iter().rev().filter(|part| helper.passes(*part, || true));
+    assert!(passed.map(|part| judge.skip(part)).count() > 8);
+    assert_eq!(judge.finish(), alone.finish());
+}
+
 #[test]
 #[ignore = "it takes minutes"]
 fn an_attack_finds_each_classic_bug() {

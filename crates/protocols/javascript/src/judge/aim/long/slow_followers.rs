@@ -20,33 +20,26 @@ use crate::judge::aim::{
 /// Enough for a design that takes a snapshot after 256 entries.
 pub const SLOW_FOLLOWERS_REQUESTS: u64 = 264;
 
-#[derive(Default)]
-pub struct SlowFollowers {
-    prefix: Option<Prefix>,
-}
-
-impl SlowFollowers {
-    /// Plays one more request. If the servers have done something new, it plays that part again with slow followers.
-    pub fn run(&mut self, choice: &Choice, seed: u64) -> Option<(Text, Recording)> {
-        let prefix = match &mut self.prefix {
-            Some(prefix) if prefix.is_complete => return None,
-            Some(prefix) => prefix,
-            slot => match Cluster::start(choice) {
-                Ok(cluster) => slot.insert(Prefix::new(cluster)),
-                Err(actions) => return Some(*shorten(choice, actions)),
-            },
-        };
-        let (dice, last) = (&mut Dice::new(seed), prefix.checkpoints.len() - 1);
-        if let Err(stop) = prefix.extend(&Shape::steady(SLOW_FOLLOWERS_REQUESTS as usize), dice) {
-            return confirm(choice, prefix, last, stop);
-        }
-        prefix.landmarks.steps.last().filter(|(checkpoint, _)| *checkpoint == last)?;
-        // Some designs take their snapshot when a request arrives, and others when it's committed.
-        (last - 1..=last).find_map(|index| {
-            let stop = ending(&mut prefix.checkpoints[index].clone(), dice).err()?;
-            confirm(choice, prefix, index, stop)
-        })
+/// Plays one more request. If the servers have done something new, it plays that part again with slow followers.
+pub fn run_slow_followers(prefix: &mut Option<Prefix>, choice: &Choice, seed: u64) -> Option<(Text, Recording)> {
+    let prefix = match prefix {
+        Some(prefix) if prefix.is_complete => return None,
+        Some(prefix) => prefix,
+        slot => match Cluster::start(choice) {
+            Ok(cluster) => slot.insert(Prefix::new(cluster)),
+            Err(actions) => return Some(*shorten(choice, actions)),
+        },
+    };
+    let (dice, last) = (&mut Dice::new(seed), prefix.checkpoints.len() - 1);
+    if let Err(stop) = prefix.extend(&Shape::steady(SLOW_FOLLOWERS_REQUESTS as usize), dice) {
+        return confirm(choice, prefix, last, stop);
     }
+    prefix.landmarks.steps.last().filter(|(checkpoint, _)| *checkpoint == last)?;
+    // Some designs take their snapshot when a request arrives, and others when it's committed.
+    (last - 1..=last).find_map(|index| {
+        let stop = ending(&mut prefix.checkpoints[index].clone(), dice).err()?;
+        confirm(choice, prefix, index, stop)
+    })
 }
 
 fn ending(run: &mut Checkpoint, dice: &mut Dice) -> Result<(), Stop> {
