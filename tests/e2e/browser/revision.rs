@@ -7,6 +7,8 @@ use serde_json::json;
 
 use crate::{
     board::{settle, solve},
+    class::empty_folder,
+    offline::first_visit,
     walk::{curriculum, lesson, progress_key},
 };
 
@@ -69,7 +71,7 @@ fn the_sheet_grows_and_counts_what_a_booking_costs(page: &Page) {
     page.read(".sequence", "Cork");
     page.must_be_accessible("the costs");
     page.go(&format!("lessons/{RAFT}/?sheet"));
-    page.read("[data-rule=no-op] .sequence mark", "Leave Ada’s booking unsold");
+    page.read("[data-rule=no-op] .storyboard mark", "Leave Ada’s booking unsold");
     page.see_no("[data-rule=commit]");
     assert_eq!(page.value("all('[data-run=with-five] td').map(it => it.textContent)", ""), json!(["1", "8", "5"]));
     page.must_be_accessible("the sheet");
@@ -91,7 +93,7 @@ fn each_whole_sheet_prints_on_two_pages(page: &Page) {
         page.store(&progress_key(&game), &SavedProgress { done, ..SavedProgress::default() }.write());
         page.store(&progress_key(&game).replace("progress", "work"), &work.write());
         page.go(&format!("lessons/{}/?sheet", game.id));
-        page.see(".cards .sequence");
+        page.see(".cards .storyboard");
         page.see_no(".cards .missing");
         assert!((1..=2).contains(&page.printed_pages()), "{}", game.id);
     }
@@ -124,10 +126,10 @@ fn a_missed_exam_comes_back_on_a_later_day_until_it_is_solved(page: &Page) {
     page.value("localStorage[arg] = localStorage[arg].replace(/\\d{8}/, 20200101)", KEY);
     page.reload();
     page.click("[data-today=mistakes]");
-    page.read(".talk", "Make this happen: Oslo and Lima both think that they lead.");
+    page.read(".talk", "Make this happen: ");
     settle(page);
     let seed = page.value("Number(/position=(\\d+)/.exec(location.href)[1])", "").as_u64().expect("a seed") as u32;
-    let mut review = lesson(RAFT).review("exam-crowns").expect("an exam");
+    let mut review = lesson(RAFT).review("exam-crowns", seed).expect("an exam");
     let board = quorum_protocols::boards().into_iter().find(|it| it.id == "raft").expect("a board");
     let order = quorum_board::Order { seed, difficulty: quorum_board::Difficulty::Review };
     let (index, level) = review.game().expect("a game").practice(board, order).expect("a position");
@@ -150,4 +152,43 @@ fn the_puzzle_of_the_day_is_the_same_for_everybody(page: &Page) {
     assert_eq!(page.text(".game-view"), first);
     page.click("[data-action=another]");
     page.until("an address without the day's position", "!location.href.includes('position')", "");
+}
+
+#[browser_test(PHONE.still().chinese())]
+fn everything_opens_offline_after_one_visit_to_a_game(page: &Page) {
+    first_visit(page, &format!("lessons/{RAFT}/"));
+    page.host_is_down(true);
+    finish(page, "limbo");
+    for (action, content) in [("diagram", ".sequence"), ("costs", ".costs"), ("challenge", ".dare")] {
+        page.click(&format!("[data-action={action}]"));
+        page.see(content);
+        page.press("Escape");
+    }
+    page.go(&format!("lessons/{RAFT}/?sheet"));
+    page.see(".storyboard");
+    let folder = empty_folder("sheet");
+    page.download_into(&folder);
+    page.click("[data-action=save-png]");
+    assert!(page.downloaded_bytes(&folder.join("invent-raft-sheet.png")).starts_with(b"\x89PNG"));
+    page.go(&format!("lessons/{RAFT}/?practice&position=20270131-medium"));
+    page.see(".playfield");
+    page.go("#/route/exam");
+    page.see(".days");
+}
+
+#[browser_test(PHONE.still())]
+fn a_route_or_a_mistake_that_cannot_be_stored_is_reported(page: &Page) {
+    const FULL: &str = "Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError') }";
+    page.click("[data-today=exam]");
+    page.value(&format!("void ({FULL})"), "");
+    page.click("[data-action=start-route]");
+    page.read(".route [role=alert]", "storage is blocked or full");
+    page.click("[data-action=start-route]");
+    page.see("[data-lesson=what-can-go-wrong]");
+
+    page.go(&format!("lessons/{RAFT}/?step=exam-crowns"));
+    settle(page);
+    page.value(&format!("void ({FULL})"), "");
+    page.click("[data-choice=pune]");
+    page.read("[data-notice]", "storage is blocked or full");
 }

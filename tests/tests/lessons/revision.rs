@@ -2,10 +2,14 @@
 
 use std::fmt::Write as _;
 
-use quorum_board::{Difficulty, Order, Solution, frame::Place, trace::Cost};
+use quorum_board::{
+    Difficulty, Order, Solution,
+    frame::Place,
+    trace::{Cost, Trace},
+};
 use quorum_lesson::{Lesson, Mistakes, Revision, Summary, portions, prose::Prose, student_copy};
 use quorum_scene::{
-    Sequence, formal_name,
+    Held, Holdings, Moment, Sequence, formal_name,
     i18n::{say, with_names},
 };
 use serde_json::{Value, json};
@@ -20,15 +24,19 @@ fn prose(id: &str) -> Prose {
     Prose::parse(&file(&format!("{id}/en.md"))).expect(id)
 }
 
-/// The diagram of these moves, or else of the shortest win.
-fn diagram(id: &str, level: &str, moves: &[&str]) -> Sequence {
+/// A win with these moves, or else the shortest one.
+fn win(id: &str, level: &str, moves: &[&str]) -> Trace {
     let (game, board) = game(id);
     let index = game.steps.iter().position(|step| step.id() == level).expect(level);
     let Solution::Moves(shortest) = game.arena(board, index).expect(level).solve(&[]) else { panic!("{level}") };
     let moves = if moves.is_empty() { shortest } else { moves.iter().map(|label| (*label).to_owned()).collect() };
-    let traces = open(id, level).traces(index, moves);
-    assert!(traces[0].is_won, "{id}: {level}");
-    Sequence::of_attack(&traces[0], None, 20)
+    let trace = open(id, level).traces(index, moves).swap_remove(0);
+    assert!(trace.is_won, "{id}: {level}");
+    trace
+}
+
+fn diagram(id: &str, level: &str, moves: &[&str]) -> Sequence {
+    Sequence::of_attack(&win(id, level, moves), None, 20)
 }
 
 fn spell(id: &str, sequence: &Sequence) -> String {
@@ -75,13 +83,36 @@ fn a_diagram_marks_the_damage_and_leaves_out_detours() {
 }
 
 #[test]
+fn the_storyboard_of_figure_8_has_the_papers_moments() {
+    let trace = win("invent-raft", "figure-8", &[]);
+    let settled = Holdings::settled_rows(&trace.opening, &trace.opening);
+    let entry = |it: &Held<'_>| {
+        format!("{}{}", it.token.and_then(|it| it.era).unwrap_or(0), ["", "!"][usize::from(it.is_final)])
+    };
+    let logs = |moment: &Moment<'_>| {
+        let servers = moment.after.columns.iter().map(|column| Holdings::of(moment.after, column.node, &settled));
+        Vec::from_iter(
+            servers.map(|it| String::from_iter(it.values.iter().map(entry)) + ["", "*"][usize::from(it.is_leader)]),
+        )
+        .join("|")
+    };
+    let moments = Moment::of_attack(&trace, Some("commit"));
+    assert_eq!(Vec::from_iter(moments.iter().map(logs)), ["1*||2", "1!*|1|2", "1!|1|2*", "2!|1|2!*"]);
+    let words = Vec::from_iter(moments[0].captions().into_iter().map(|(_, remark)| say(&remark.words)));
+    assert_eq!(words, ["I lead term 3!", "No. My log ends in term 2, which is newer than yours."]);
+}
+
+#[test]
 fn each_attack_on_a_sheet_has_a_fatal_moment_and_fits() {
     for id in GAMES {
         let (game, revision) = (game(id).0, lesson(id).revision.expect(id));
         let attacks = Vec::from_iter(game.rules().iter().flat_map(|rule| revision.attacks_on(&game, &rule.id)));
         assert!(attacks.len() >= 3 && !revision.costs.is_empty(), "{id}");
         for level in attacks.into_iter().map(|index| game.steps[index].id()) {
-            let sequence = diagram(id, level, &[]);
+            let trace = win(id, level, &[]);
+            let (sequence, moments) = (Sequence::of_attack(&trace, None, 20), Moment::of_attack(&trace, None));
+            assert!(moments.len() <= 9 && moments.iter().filter(|it| it.is_fatal).count() == 1, "{id}, {level}");
+            assert_eq!(moments.last().map(|it| it.after), Some(&sequence.after), "{id}, {level}");
             assert!(sequence.fatal.is_some() && sequence.rows.len() <= 24, "{id}, {level}:\n{}", spell(id, &sequence));
         }
     }
@@ -138,7 +169,10 @@ fn the_check_says_what_is_wrong_with_a_revision() {
 fn a_copy_for_students_says_nothing_about_impossible_levels_and_has_no_second_tries() {
     let copy = Lesson::parse(&student_copy(&source("invent-raft"))).expect("a lesson");
     let argument = lesson("invent-raft").revision.expect("it has one").argument;
-    assert_eq!((&copy.revision, copy.review("figure-8")), (&Some(Revision { argument, ..Revision::default() }), None));
+    assert_eq!(
+        (&copy.revision, copy.review("figure-8", 0)),
+        (&Some(Revision { argument, ..Revision::default() }), None)
+    );
     assert_eq!(prose("invent-raft").check(&copy.words()), []);
 }
 
@@ -186,7 +220,7 @@ fn a_mistake_is_due_from_the_next_day_on() {
 
 /// The par of the position in which a step comes back. `None` if that's its own position.
 fn review(id: &str, step: &str, seed: u32) -> Option<Option<u32>> {
-    let (review, board) = (lesson(id).review(step).and_then(|it| it.game()).expect(step), game(id).1);
+    let (review, board) = (lesson(id).review(step, seed).and_then(|it| it.game()).expect(step), game(id).1);
     let found = review.practice(board, Order { seed, difficulty: Difficulty::Review });
     let (index, level) = found.unwrap_or_else(|| panic!("{id}: {step} has no position for {seed}"));
     let own = review.steps[index].level().expect("a level");
@@ -195,11 +229,12 @@ fn review(id: &str, step: &str, seed: u32) -> Option<Option<u32>> {
 }
 
 #[test]
-fn an_exam_comes_back_as_a_level_and_an_impossible_level_with_either_answer() {
+fn an_exam_and_an_impossible_level_come_back_with_either_answer() {
     let pars = |step| Vec::from_iter((20_270_101..20_270_113).map(|day| review("invent-raft", step, day).expect(step)));
     let (exam, level) = (pars("exam-leftover"), pars("safe-ticket"));
-    assert!(exam.iter().any(|par| par.is_some() && *par != exam[0]), "{exam:?}");
-    assert!(level.contains(&None) && level.iter().any(Option::is_some), "{level:?}");
+    for pars in [exam, level] {
+        assert!((2..=10).contains(&pars.iter().flatten().count()), "{pars:?}");
+    }
 }
 
 #[test]
@@ -209,6 +244,7 @@ fn every_mistake_can_come_back_and_every_day_has_a_puzzle() {
     let steps = games.iter().flat_map(|own| own.steps.iter().map(move |step| (&own.id, step)));
     let missable = steps.filter(|(_, step)| ["level", "exam"].contains(&step.kind()));
     let unchanged = Vec::from_iter(missable.filter(|(id, step)| review(id, step.id(), 20_270_131).is_none()));
+    eprintln!("{:?}", Vec::from_iter(unchanged.iter().map(|(_, step)| step.id())));
     assert!(unchanged.len() <= 10, "{:?}", Vec::from_iter(unchanged.iter().map(|(_, step)| step.id())));
     let practiced = Vec::from_iter(games.iter().filter(|it| it.has_practice()));
     for seed in (1..=12).flat_map(|month| (1..=31).map(move |day| 20_270_000 + 100 * month + day)) {

@@ -275,10 +275,11 @@ impl<P: Playable> Arena for TypedArena<P> {
     fn repeat(&self, moves: &[String]) -> Attempt {
         let (mut play, mut made) = (self.start.clone(), Vec::new());
         for label in moves.iter().take(MOVES_MAX) {
-            let is_about_letter = label.contains('>') && !label.contains(" after ");
-            let similar = if is_about_letter { label.rsplit_once(' ') } else { label.rsplit_once(" at ") };
+            let is_about_letter = label.contains('>') && label.split(' ').all(|word| word != "after");
+            let similar =
+                if is_about_letter { label.rsplit_once(' ').map(|it| it.0) } else { terms::without_server(label) };
             let find = |label| play.find(moves::list(&play.position, &self.terms), label);
-            if let Some(one) = find(label).or_else(|| find(similar?.0)) {
+            if let Some(one) = find(label).or_else(|| find(similar?)) {
                 made.push(play.label(&one));
                 play.make(&one, &self.terms);
             }

@@ -188,10 +188,12 @@ impl<'a> Positions<'a> {
     /// A position that doesn't look like the level's own, if possible with the wanted answer. A level that has no other
     /// position keeps its own.
     fn review(&self, seed: u32, is_winnable: bool) -> Option<LevelVariation> {
-        let Level { start, rules, .. } = self.level;
-        let arena = self.open(start, rules).ok()?;
-        let own = looks(&*arena);
-        let drawn = (0..REVIEW_TRIES).filter_map(|turn| self.draw(digest(&(seed, turn)), rules, own.as_ref()));
+        let Level { start, rules, par, generator, .. } = self.level;
+        let own = looks(&*self.open(start, rules).ok()?);
+        // Each drawn position has a bug of its own.
+        let mut kept = rules.clone();
+        kept.retain(|id| generator.as_ref().is_some_and(|it| !it.bugs.contains(id)));
+        let drawn = (0..REVIEW_TRIES).filter_map(|turn| self.draw(digest(&(seed, turn)), &kept, own.as_ref()));
         let mut other = None;
         for (found, _) in drawn.filter(|(found, _)| found.par != Some(0)).take(REVIEW_CHOICES) {
             if found.par.is_some() == is_winnable {
@@ -200,8 +202,7 @@ impl<'a> Positions<'a> {
             other = Some(found);
         }
         other.or_else(|| {
-            let par = if let Solution::Moves(way) = arena.solve(&[]) { Some(way.len() as u32) } else { None };
-            Some(LevelVariation { rules: rules.clone(), start: start.clone(), par, reasons: Vec::new() })
+            Some(LevelVariation { rules: rules.clone(), start: start.clone(), par: *par, reasons: Vec::new() })
         })
     }
 

@@ -37,7 +37,7 @@ pub use format::{
 pub use glossary::{GLOSSARY_BYTES_MAX, Glossary, Source, Term};
 pub use grade::{GRADING_MS_MAX, Grade, StepGrade};
 pub use hand_in::{Attempt, HAND_IN_BYTES_MAX, HandIn, NAME_MAX, StepWork, clean_name, task_digest};
-pub use mistakes::Mistakes;
+pub use mistakes::{Mistakes, answer_to_try};
 pub use part::Part;
 pub use portions::{Portion, portions};
 pub use progress_file::{LAST_LESSON_KEY, ProgressFile, StorageChange, TRACK_KEY};

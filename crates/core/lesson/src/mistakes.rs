@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use quorum_board::{
     Game,
-    format::{Blocker, BoardStep, Challenge, Generator, Level},
+    format::{Blocker, BoardStep, Challenge, Exam, ExamAnswer, Generator, Level},
     frame::Verb,
 };
+use quorum_kernel::digest;
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -45,19 +46,18 @@ impl Mistakes {
 
 impl Lesson {
     /// The game in which only this step has a generator. One that had none gets one that finds positions near its own, and
-    /// an exam becomes a level whose goal is its right answer.
+    /// an exam becomes a level whose goal is [one of its answers](answer_to_try).
     ///
     /// `None` for other steps, and for homework, which the hints there would solve.
-    pub fn review(&self, step: &str) -> Option<Self> {
+    pub fn review(&self, step: &str, seed: u32) -> Option<Self> {
         let game = self.game().filter(|_| !self.student_copy)?;
         let index = game.steps.iter().position(|it| it.id() == step)?;
         let level = match &game.steps[index] {
-            BoardStep::Level(level) if level.generator.is_some() => Level { rules: Vec::new(), ..(**level).clone() },
+            BoardStep::Level(level) if level.generator.is_some() => (**level).clone(),
             _ if self.has_student_seeds() => return None,
             BoardStep::Level(level) => with_generator(&game, index, (**level).clone()),
             BoardStep::Exam(exam) => {
-                let right = exam.answers.iter().find(|answer| answer.id == exam.right)?;
-                let Challenge { cluster, start, verbs, waits, goal, .. } = exam.challenge(right);
+                let Challenge { cluster, start, verbs, waits, goal, .. } = exam.challenge(answer_to_try(exam, seed)?);
                 let (id, par) = (step.to_owned(), Some(Level::HIDDEN_PAR));
                 with_generator(&game, index, Level { id, cluster, start, verbs, waits, goal, par, ..Level::default() })
             }
@@ -73,6 +73,12 @@ impl Lesson {
         lesson.steps[index] = BoardStep::Level(Box::new(level)).into();
         Some(lesson)
     }
+}
+
+/// The answer that a learner has to make happen when an exam comes back. For half of the seeds, it's a wrong one.
+pub fn answer_to_try(exam: &Exam, seed: u32) -> Option<&ExamAnswer> {
+    let is_right = digest(&(seed, &exam.id)).is_multiple_of(2);
+    exam.answers.iter().filter(|it| (it.id == exam.right) == is_right).min_by_key(|it| digest(&(seed, &it.id)))
 }
 
 fn with_generator(game: &Game, index: usize, level: Level) -> Level {

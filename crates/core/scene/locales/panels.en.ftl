@@ -467,6 +467,12 @@ property-open = not yet
 
 revision-attack = Your attack, as a sequence diagram
 revision-attack-on = Your attack in “{ $title }”
+revision-told-deliver = { $from }’s { $name } reaches { $to }.
+revision-told-drop = { $from }’s { $name } to { $to } is lost.
+revision-told-interrupt = { $to } handles { $from }’s { $name }, and crashes.
+revision-refuses = refuses ≤ { $round }
+revision-changed = has just changed
+revision-stopped = down or frozen
 revision-waits = A dashed line shows how long a letter waited.
 revision-abridged = Routine letters are left out.
 revision-refusal = { $name }: no

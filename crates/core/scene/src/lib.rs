@@ -2,10 +2,12 @@
 
 pub mod flags;
 mod gradebook;
+mod holdings;
 pub mod i18n;
 mod sequence;
 pub mod source;
 pub mod stage_words;
+mod storyboard;
 mod text_check;
 
 pub use gradebook::{
@@ -13,6 +15,8 @@ pub use gradebook::{
     file_stem, is_other_script, is_same_person, is_upload, most_common_lesson, refuse_classmates_files, step_title,
     with_titles,
 };
+pub use holdings::{Held, Holdings};
 pub use quorum_scene_model::*;
 pub use sequence::{Sequence, SequenceRow, formal_name};
+pub use storyboard::Moment;
 pub use text_check::check_texts;

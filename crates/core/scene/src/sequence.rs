@@ -2,12 +2,15 @@
 
 use quorum_board::{
     frame::{Place, Verb},
-    table::{Cell, Remark, Table},
+    table::{Remark, Table},
     trace::{SentLetter, Trace, TraceStep},
 };
 use quorum_kernel::{NodeId, Text};
 
-use crate::i18n::{own_name, say};
+use crate::{
+    Holdings,
+    i18n::{own_name, say},
+};
 
 /// Why an event matters, from the least reason to the greatest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -51,6 +54,8 @@ pub fn formal_name(SentLetter { wording, .. }: &SentLetter) -> String {
 /// One event of a diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SequenceRow {
+    /// The index of its first step in the trace.
+    pub step: usize,
     /// What happens.
     pub verb: Verb,
     /// Where it happens.
@@ -67,8 +72,8 @@ pub struct SequenceRow {
     pub request: Option<Text>,
     /// How often it happens in a row, as a retry or a clock's tick does.
     pub count: usize,
-    /// The server's whole log, if the event has changed its entries.
-    pub log: Option<Vec<Cell>>,
+    /// The board afterwards, if the event has changed its server's log.
+    pub logged: Option<Table>,
     /// The last thing that a node says about it.
     pub remark: Option<Remark>,
 }
@@ -168,6 +173,7 @@ impl SequenceRow {
             letter.wording.era = None;
         }
         Self {
+            step: index,
             verb: step.verb,
             place: step.place.clone(),
             letter,
@@ -176,9 +182,21 @@ impl SequenceRow {
             waits_since: None,
             request: step.request.clone(),
             count: 1,
-            log: changed_log(trace, index),
+            logged: step.table.clone().filter(|after| changes_log(trace, index, after)),
             remark: refusal(step).or_else(|| step.remarks.last().cloned()),
         }
+    }
+
+    /// The node at which it happens, if there's just one.
+    pub fn node(&self) -> Option<NodeId> {
+        if let Place::Node(node) = self.place { Some(node) } else { None }
+    }
+
+    /// Whether the same happens to two letters of one broadcast.
+    pub fn is_sibling_of(&self, other: &Self) -> bool {
+        let letters = self.letter.as_ref().zip(other.letter.as_ref());
+        self.verb == other.verb
+            && letters.is_some_and(|(a, b)| (a.from, &a.wording) == (b.from, &b.wording) && a.to != b.to)
     }
 
     fn is_repeated_by(&self, next: &Self) -> bool {
@@ -194,14 +212,13 @@ fn last_table(trace: &Trace) -> &Table {
 }
 
 /// Only entries with a term or a round count as a log.
-fn changed_log(trace: &Trace, index: usize) -> Option<Vec<Cell>> {
-    let step = &trace.steps[index];
-    let log = |table: &Table| Some(table.columns.iter().find(|it| Place::Node(it.node) == step.place)?.cells.clone());
-    let entries =
-        |log: &[Cell]| Vec::from_iter(log.iter().filter_map(|it| it.token.clone().filter(|it| it.era.is_some())));
+fn changes_log(trace: &Trace, index: usize, after: &Table) -> bool {
+    let Place::Node(node) = trace.steps[index].place else { return false };
     let before = trace.steps[..index].iter().rev().find_map(|step| step.table.as_ref()).unwrap_or(&trace.opening);
-    let (before, after) = (log(before)?, log(step.table.as_ref()?)?);
-    (entries(&before) != entries(&after)).then_some(after)
+    let entries = |table| {
+        Holdings::of(table, node, &[]).values.into_iter().filter_map(|it| it.token.filter(|it| it.era.is_some()))
+    };
+    !node.is_client() && entries(before).ne(entries(after))
 }
 
 /// If a step's letter is a reply: the index of the step in which the letter that it answers has arrived.

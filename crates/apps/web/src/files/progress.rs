@@ -200,8 +200,11 @@ pub fn chosen_track() -> Option<String> {
     stored(TRACK_KEY)
 }
 
-/// Remembers a track, or that the learner wants all lessons.
-pub fn choose_track(id: Option<&str>) {
-    // Without storage, the choice only lasts as long as the map is open.
-    id.map_or_else(|| unstore(TRACK_KEY), |id| _ = store(TRACK_KEY, id));
+/// Remembers a track, or that the learner wants all lessons. Returns whether that has worked.
+pub fn choose_track(id: Option<&str>) -> bool {
+    let Some(id) = id else {
+        unstore(TRACK_KEY);
+        return true;
+    };
+    store(TRACK_KEY, id)
 }

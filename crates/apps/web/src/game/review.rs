@@ -8,7 +8,7 @@ use quorum_board::{
     screen::{Advice, Task},
 };
 use quorum_lesson::{
-    Lesson,
+    Lesson, answer_to_try,
     prose::{Block, Inline, Section},
 };
 
@@ -26,17 +26,18 @@ pub fn comes_back(lesson: &Lesson, screen: &Screen) -> Option<bool> {
     if screen.saved.order.is_some_and(|order| order.difficulty == Difficulty::Review) && screen.is_done {
         return Some(screen.saved.is_helped || screen.first_answer == Some(false));
     }
-    (is_mistake && lesson.review(&screen.saved.step).is_some()).then_some(true)
+    (is_mistake && lesson.review(&screen.saved.step, 0).is_some()).then_some(true)
 }
 
 /// The game in which a step has new positions. Its story and its hint were about the old one, so only its goal stays.
-pub fn for_review(files: &LessonFiles, step: &str) -> Option<LessonFiles> {
-    let (lesson, mut prose) = (files.lesson.review(step)?, (*files.prose).clone());
+pub fn for_review(files: &LessonFiles, step: &str, seed: u32) -> Option<LessonFiles> {
+    let (lesson, mut prose) = (files.lesson.review(step, seed)?, (*files.prose).clone());
     let section = prose.sections.iter_mut().find(|section| section.id == step)?;
     let paragraph = |words: String| Block::Paragraph(vec![Inline::Text(words)]);
     let goal = match files.lesson.steps.iter().find(|it| it.id() == step)?.on_board()? {
         BoardStep::Exam(exam) => {
-            [&[paragraph(t!("second-try-goal"))], &section.question.as_ref()?.choice(&exam.right)?.text[..]].concat()
+            let answer = section.question.as_ref()?.choice(&answer_to_try(exam, seed)?.id)?;
+            [&[paragraph(t!("second-try-goal"))], &answer.text[..]].concat()
         }
         _ => section.goal.clone(),
     };

@@ -69,8 +69,9 @@ pub struct LoadedLessonProps {
 pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     use_translation();
     let query = use_query();
-    let reviewed = query.reviewed_step().map(str::to_owned);
-    let review = use_memo((props.files.clone(), reviewed), |(files, step)| for_review(files, step.as_ref()?));
+    let review = use_memo((props.files.clone(), query.reviewed_step()), |(files, step)| {
+        step.as_ref().and_then(|(step, seed)| for_review(files, step, *seed))
+    });
     let (files, layout) = ((*review).clone().unwrap_or_else(|| props.files.clone()), query.layout);
     let work = use_work(&files);
     use_title(&files.prose.title);

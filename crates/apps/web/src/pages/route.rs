@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use quorum_lesson::{Portion, Track};
-use yew::{Callback, Html, Properties, classes, component, html, use_force_update};
+use yew::{Callback, Html, MouseEvent, Properties, classes, component, html, use_force_update, use_state};
 
 use super::{
     catalog::use_catalog,
@@ -30,8 +30,14 @@ pub fn RoutePage(RoutePageProps { id }: &RoutePageProps) -> Html {
     let plan = catalog.0.ready().map(|(curriculum, listed)| Plan::of(curriculum, listed, &mut Vec::new()));
     let route = plan.as_ref().and_then(|plan| plan.tracks.iter().find(|it| it.id == *id && it.days.is_some()));
     use_title(&route.map_or_else(|| t!("lessons"), track_title));
-    let choose = Callback::from(move |id: Option<String>| {
-        choose_track(id.as_deref());
+    let is_lost = use_state(|| false);
+    let notice = is_lost.then(|| html! { <p class="notice-words" role="alert">{ t!("progress-not-kept") }</p> });
+    let choose = Callback::from(move |(event, id): (MouseEvent, Option<String>)| {
+        // The first press stays here, so that the learner can read the notice.
+        if !choose_track(id.as_deref()) && !*is_lost {
+            event.prevent_default();
+            is_lost.set(true);
+        }
         redraw.force_update();
     });
     let content = match plan.as_ref().map(|plan| (plan, route)) {
@@ -39,15 +45,15 @@ pub fn RoutePage(RoutePageProps { id }: &RoutePageProps) -> Html {
         Some((_, None)) => return dead_end(t!("missing-title"), t!("missing-words")),
         None => when_loaded(&catalog.0, t!("lessons-loading"), |_| Html::default()),
     };
-    html! { <div class="landing"><Header /><main class="route">{ content }</main></div> }
+    html! { <div class="landing"><Header /><main class="route">{ notice }{ content }</main></div> }
 }
 
-fn draw(plan: &Plan, route: &Track, choose: &Callback<Option<String>>) -> Html {
+fn draw(plan: &Plan, route: &Track, choose: &Callback<(MouseEvent, Option<String>)>) -> Html {
     let (portions, stops) = (plan.portions(route), plan.stops_of(route));
     let next = portions.iter().position(|(_, is_done)| !is_done);
     let id = route.id.clone();
     // Opening any of its lessons chooses the route.
-    let onclick = choose.reform(move |_| Some(id.clone()));
+    let onclick = choose.reform(move |event| (event, Some(id.clone())));
     let part = |(lesson, steps): &(usize, Range<usize>)| {
         let (stop, summary) = (stops[*lesson], stops[*lesson].ready()?);
         let range =
@@ -84,7 +90,7 @@ fn draw(plan: &Plan, route: &Track, choose: &Callback<Option<String>>) -> Html {
             <p class="go">
                 { start.unwrap_or_else(|| t!("today-route-done").into()) }
                 if chosen_track().as_ref() == Some(&route.id) {
-                    <button class="btn" data-action="leave-route" onclick={choose.reform(|_| None)}>{ t!("route-leave") }</button>
+                    <button class="btn" data-action="leave-route" onclick={choose.reform(|event| (event, None))}>{ t!("route-leave") }</button>
                 }
             </p>
             <div class="days">{ for (1..=days).map(day) }</div>

@@ -128,9 +128,9 @@ impl Query {
         Self { assigned: open.assigned, hints: open.hints, ..self }
     }
 
-    /// The ID of the step that comes back because the learner got it wrong.
-    pub fn reviewed_step(&self) -> Option<&str> {
-        self.step.as_deref().filter(|_| self.position.is_some_and(|order| order.difficulty == Difficulty::Review))
+    /// The ID of the step that comes back because the learner got it wrong, and the seed of its new position.
+    pub fn reviewed_step(&self) -> Option<(String, u32)> {
+        self.step.clone().zip(self.position.filter(|order| order.difficulty == Difficulty::Review).map(|it| it.seed))
     }
 
     /// The text to append to an address.

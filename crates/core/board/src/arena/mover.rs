@@ -135,7 +135,9 @@ impl<'a, P: Playable> Mover<'a, P> {
 
     fn apply(&mut self, action: &Action<P>) {
         let before = self.journal.is_some().then(|| self.position.world.clone());
-        self.position.world.apply(action, &mut self.trace).expect("the list only has moves that the kernel allows");
+        // `expect` would add the code that prints a refusal to each game's download.
+        let applied = self.position.world.apply(action, &mut self.trace);
+        assert!(applied.is_ok(), "the list only has moves that the kernel allows");
         self.position.actions += 1;
         if let (Some(journal), Some(before)) = (&mut self.journal, &before) {
             journal.add(action, &Event { before, after: &self.position.world, happened: &self.trace.happened });

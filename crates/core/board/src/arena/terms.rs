@@ -60,7 +60,7 @@ impl<P: Playable> Permit<P> {
         let seat = if let [seat] = nodes[..] { Some(seat) } else { None };
         let mut request = None;
         if verb == Verb::Request {
-            let words = rest.split(" at ").next().unwrap_or_default();
+            let words = without_server(rest).unwrap_or(rest);
             request = words.parse().ok().filter(|_| seat.is_some_and(NodeId::is_client));
             if request.is_none() {
                 return Err(text!(
@@ -158,6 +158,11 @@ fn target<P: Playable>(milestone: &Milestone, members: Members) -> Result<Target
     }
     let when = milestone.when.as_ref().map(|json| condition(json, members)).transpose()?;
     Ok(Target { breaks, when, is_quiet: milestone.quiet })
+}
+
+/// A request's label without an ending such as ` at n2`.
+pub fn without_server(label: &str) -> Option<&str> {
+    label.rsplit_once(' ')?.0.strip_suffix(" at")
 }
 
 fn condition<P: Playable>(json: &Value, members: Members) -> Result<Condition<P>, Text> {

@@ -18,7 +18,8 @@ pub fn trace<P: Playable>(mut world: World<P>, journal: &Journal<P>, start: usiz
     let mut opening = table.clone();
     for (index, (action, earlier)) in journal.actions.iter().enumerate() {
         let before = world.clone();
-        world.apply(action, &mut events).expect("it was possible the first time");
+        let applied = world.apply(action, &mut events);
+        assert!(applied.is_ok(), "it was possible the first time");
         let happened = &events.happened[..];
         let (verb, place) = deed(action, &world);
         let sentence = journal.moves.iter().rfind(|(first, _)| *first == index).map(|(_, sentence)| sentence);

@@ -1,6 +1,6 @@
 //! A game on the board: one frame after the other, with the moves on the things.
 
-mod exhibits;
+pub mod exhibits;
 mod letters;
 mod moves;
 mod places;

@@ -2,35 +2,48 @@
 
 use quorum_board::{
     frame::{Place, Verb},
-    table::{Cell, CellState, Mood, Table},
-    trace::Trace,
+    table::{Mood, Table, Token},
+    trace::{SentLetter, Trace},
 };
 use quorum_kernel::{NodeId, Text};
 use quorum_scene::{
-    Sequence, SequenceRow, formal_name,
+    Held, Holdings, Sequence, SequenceRow, formal_name,
     i18n::{name, say},
 };
 use yew::{Html, classes, html};
 
-use crate::board::art::{self, Expression};
+use crate::{
+    board::art::{self, Expression},
+    game::board::exhibits::exhibit,
+    widgets::draw_picture,
+};
 
-/// A win, with [one diagram](Sequence::of_attack) for each world. If there's no damage to mark, the mark has the `goal`.
-pub fn attack(traces: &[Trace], goal: &Html, rule: Option<&str>, rows_max: usize) -> Html {
+/// The most rows that a diagram should have. That's about two screens.
+const ROWS_MAX: usize = 32;
+
+/// A win, with [one diagram](Sequence::of_attack) for each world.
+pub fn attack(traces: &[Trace], goal: &Html, rule: Option<&str>) -> Html {
+    each_world(traces, |trace| draw(&Sequence::of_attack(trace, rule, ROWS_MAX), goal))
+}
+
+pub fn each_world(traces: &[Trace], draw: impl Fn(&Trace) -> Html) -> Html {
     let world = |(number, trace): (u32, &Trace)| {
-        let sequence = Sequence::of_attack(trace, rule, rows_max);
-        let mark = sequence.after.alarm.as_ref().map_or_else(|| goal.clone(), |alarm| say(alarm).into());
-        html! { <>if traces.len() > 1 { <h4>{ t!("board-world", number = number) }</h4> }{ draw(&sequence, &mark) }</> }
+        html! { <>if traces.len() > 1 { <h4>{ t!("board-world", number = number) }</h4> }{ draw(trace) }</> }
     };
     (1..).zip(traces).map(world).collect()
 }
 
-pub fn draw(sequence: &Sequence, mark: &Html) -> Html {
+/// The mark of the fatal moment. A win without damage has its `goal` there.
+pub fn damage(end: &Table, goal: &Html) -> Html {
+    match &end.alarm {
+        Some(alarm) => html! { <mark>{ say(alarm) }</mark> },
+        None => html! { <mark class="harmless">{ goal.clone() }</mark> },
+    }
+}
+
+pub fn draw(sequence: &Sequence, goal: &Html) -> Html {
     let Sequence { lanes, rows, is_abridged, before, after, .. } = sequence;
-    // The first entries of a log say nothing if every server has them from beginning to end.
-    let cells = |row: usize| before.columns.iter().chain(&after.columns).map(move |column| column.cells.get(row));
-    let is_settled =
-        |row: &usize| cells(*row).all(|cell| cell.is_some_and(|it| it.is_final) && Some(cell) == cells(*row).next());
-    let settled = (0..before.rows.len()).take_while(is_settled).count();
+    let settled = &Holdings::settled_rows(before, after);
     let has_waited = rows.iter().any(|row| row.waits_since.is_some());
     let line = |lane: usize| html! { <i class="lifeline" style={format!("grid-column:{}", 2 * lane + 2)} /> };
     html! {
@@ -38,7 +51,7 @@ pub fn draw(sequence: &Sequence, mark: &Html) -> Html {
             <div class="holdings">{ for lanes.iter().map(|node| holder(*node, before, settled, true)) }</div>
             <div class="events" role="list">
                 <>{ for (0..lanes.len()).map(line) }</>
-                <>{ for (0..rows.len()).map(|index| event(sequence, index, settled, mark)) }</>
+                <>{ for (0..rows.len()).map(|index| event(sequence, index, settled, goal)) }</>
             </div>
             <div class="holdings">{ for lanes.iter().map(|node| holder(*node, after, settled, false)) }</div>
             <figcaption>{ for has_waited.then(|| t!("revision-waits")) }{ " " }{ for is_abridged.then(|| t!("revision-abridged")) }</figcaption>
@@ -46,32 +59,37 @@ pub fn draw(sequence: &Sequence, mark: &Html) -> Html {
     }
 }
 
-/// A node at one end of its lane, with what it holds after its first `settled` cells.
-fn holder(node: NodeId, table: &Table, settled: usize, is_first: bool) -> Html {
-    let column = table.columns.iter().find(|column| column.node == node);
-    let person = table.people.iter().find(|person| person.node == node);
-    let portrait = match node.is_client() {
-        true => art::person(node, person.map_or(Mood::Calm, |person| person.mood)),
-        false => art::server(Expression::Calm, column.is_some_and(|column| column.is_leader)),
-    };
-    let prize = person.and_then(|person| person.prize.as_ref());
+/// A node at one end of its lane.
+fn holder(node: NodeId, table: &Table, settled: &[u32], is_first: bool) -> Html {
+    let mood = table.people.iter().find(|person| person.node == node).map_or(Mood::Calm, |person| person.mood);
     html! {
-        <div class={classes!(is_first.then_some("first"))}>
-            { portrait }<b>{ name(&node) }</b>
-            <>{ for column.and_then(|column| column.badge.as_ref()).map(art::token) }</>
-            <>{ for column.iter().flat_map(|column| &column.cells).skip(settled).filter_map(held) }</>
-            <>{ for prize.map(|token| html! { <span class="held">{ art::token(token) }</span> }) }</>
+        <div>if is_first { { portrait(node, mood) } }<b>{ name(&node) }</b>{ holdings(&Holdings::of(table, node, settled)) }</div>
+    }
+}
+
+pub fn portrait(node: NodeId, mood: Mood) -> Html {
+    if node.is_client() { art::person(node, mood) } else { art::server(Expression::Calm, false) }
+}
+
+pub fn holdings(Holdings { is_leader, badge, exhibits, values }: &Holdings<'_>) -> Html {
+    html! {
+        <div class="holds">
+            <span class="rank">if *is_leader { { draw_picture("crown") } }{ for badge.map(art::token) }</span>
+            <>{ for exhibits.iter().copied().map(exhibit) }</>
+            <>{ for values.iter().map(held) }</>
         </div>
     }
 }
 
-fn held(cell: &Cell) -> Option<Html> {
-    let token = cell.token.as_ref().filter(|_| cell.state != CellState::Faded)?;
-    Some(html! { <span class={classes!("held", cell.is_final.then_some("final"))}>{ art::token(token) }</span> })
+fn held(Held { token, round, is_final }: &Held<'_>) -> Html {
+    let Some(token) = token else {
+        return html! { <span class="rank">{ t!("revision-refuses", round = round.unwrap_or(0)) }</span> };
+    };
+    html! { <span class={classes!("held", is_final.then_some("final"))}>{ art::token(&Token { era: round.or(token.era), ..(*token).clone() }) }</span> }
 }
 
 /// An event has two rows: its label on its arrow, and below that what its node says.
-fn event(sequence: &Sequence, index: usize, settled: usize, mark: &Html) -> Html {
+fn event(sequence: &Sequence, index: usize, settled: &[u32], goal: &Html) -> Html {
     let (row, columns) = (&sequence.rows[index], 2 * sequence.lanes.len());
     let line_of = |node: NodeId| sequence.lanes.iter().position(|own| *own == node).map_or(0, |lane| 2 * lane + 1);
     let (from, to) = match (&row.letter, &row.place) {
@@ -92,6 +110,7 @@ fn event(sequence: &Sequence, index: usize, settled: usize, mark: &Html) -> Html
         row.waits_since.map(|_| "waits"),
         row.reply.as_ref().map(|_| "answered")
     );
+    let log = row.logged.as_ref().zip(row.node()).map(|(table, node)| Holdings::of(table, node, settled));
     let is_fatal = sequence.fatal == Some(index);
     let remark = row.remark.as_ref().map(|remark| {
         let is_elsewhere = line_of(remark.node) != to;
@@ -104,31 +123,40 @@ fn event(sequence: &Sequence, index: usize, settled: usize, mark: &Html) -> Html
             if from != to && row.place != Place::Network { <i {class} style={arrow} /> }
             <p class="label" style={at(2 * index + 1, from + to)}><span>{ label(row) }</span></p>
             <p class="said" style={at(2 * index + 2, if row.letter.is_some() { 2 * to } else { from + to })}><span>
-                <span class="entries">{ for row.log.iter().flatten().skip(settled).filter_map(held) }</span>
+                <span class="entries">{ for log.iter().flat_map(|it| &it.values).map(held) }</span>
                 { for remark }
-                if row.verb == Verb::Interrupt && let Place::Node(node) = row.place { <em>{ t!("board-did-crash", node = node) }</em> }
-                if is_fatal { <mark class={classes!(sequence.after.alarm.is_none().then_some("harmless"))}>{ mark.clone() }</mark> }
+                if let Some(node) = row.node().filter(|_| row.verb == Verb::Interrupt) { <em>{ t!("board-did-crash", node = node) }</em> }
+                if is_fatal { { damage(&sequence.after, goal) } }
             </span></p>
         </div>
     }
 }
 
-fn label(SequenceRow { verb, place, letter, is_refusal, reply, request, count, .. }: &SequenceRow) -> Html {
-    let did = Text::new(format!("board-did-{}", verb.word()));
-    let times = (*count > 1 && *verb != Verb::Wait).then(|| format!(" ×{count}"));
-    let words = match (letter, place) {
-        (Some(letter), _) => {
-            let route = if *verb == Verb::Drop { did } else { Text::new("board-did-deliver") };
-            let route = say(&route.with("from", letter.from).with("to", letter.to));
-            let name =
-                if *is_refusal { t!("revision-refusal", name = formal_name(letter)) } else { formal_name(letter) };
-            let reply = reply.as_ref().map(|reply| format!(" → {}", formal_name(reply)));
-            return html! { <>{ name }{ reply }{ times }<span class="sr">{ " " }{ route }</span></> };
-        }
-        _ if let Some(request) = request => request.clone(),
+fn label(row: &SequenceRow) -> Html {
+    let Some(letter) = &row.letter else { return html! { <em>{ event_words(row) }</em> } };
+    let route = Text::new(if row.verb == Verb::Drop { "board-did-drop" } else { "board-did-deliver" });
+    let route = say(&route.with("from", letter.from).with("to", letter.to));
+    let reply = row.reply.as_ref().map(|reply| format!(" → {}", formal_name(reply)));
+    html! { <>{ letter_name(row, letter) }{ reply }<span class="sr">{ " " }{ route }</span></> }
+}
+
+pub fn letter_name(row: &SequenceRow, letter: &SentLetter) -> String {
+    let name = if row.is_refusal { t!("revision-refusal", name = formal_name(letter)) } else { formal_name(letter) };
+    name + &times(row)
+}
+
+/// The sentence for an event without a letter.
+pub fn event_words(row: &SequenceRow) -> String {
+    let did = Text::new(format!("board-did-{}", row.verb.word()));
+    let words = match (&row.request, &row.place) {
+        (Some(request), _) => request.clone(),
         (_, Place::Node(node)) => did.with("node", *node),
         (_, Place::Link(from, to)) => did.with("from", *from).with("to", *to),
-        _ => Text::new("revision-seconds").with("count", *count),
+        _ => Text::new("revision-seconds").with("count", row.count),
     };
-    html! { <em>{ say(&words) }{ times }</em> }
+    say(&words) + &times(row)
+}
+
+fn times(row: &SequenceRow) -> String {
+    if row.count > 1 && row.verb != Verb::Wait { format!(" ×{}", row.count) } else { String::new() }
 }

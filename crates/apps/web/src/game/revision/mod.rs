@@ -7,6 +7,7 @@ mod diagram;
 mod overlap;
 mod picture;
 mod sheet;
+mod storyboard;
 
 use std::rc::Rc;
 
@@ -25,9 +26,6 @@ use crate::{
     platform::{use_task, use_translation},
     widgets::{Modal, when_loaded},
 };
-
-/// The most rows that a dialog's diagram should have. That's about two screens.
-const ROWS_MAX: usize = 32;
 
 #[derive(Properties, PartialEq)]
 pub struct TakeawayDialogProps {
@@ -87,7 +85,7 @@ fn Attack(AttackProps { files, screen }: &AttackProps) -> Html {
             <>
                 <div class="keepsake">
                     <h3>{ for section.map(|section| &section.title) }</h3>
-                    { diagram::attack(traces, &goal, rule, ROWS_MAX) }
+                    { diagram::attack(traces, &goal, rule) }
                     <p>{ for section.map(|section| line(&section.then)) }</p>
                 </div>
                 <p class="line"><SavePicture name={format!("{}-{}", files.file_stem(), screen.saved.step)} /></p>

@@ -9,8 +9,8 @@ use yew::{Callback, Html, Properties, component, html};
 
 use super::{
     costs::{self, Runs},
-    diagram,
     picture::SavePicture,
+    storyboard,
 };
 use crate::{
     files::{LessonFiles, Work, load_progress, use_names, use_storage_changes},
@@ -23,9 +23,6 @@ use crate::{
     platform::{use_refreshed, use_translation},
     widgets::{Header, when_loaded},
 };
-
-/// The most rows that all diagrams should have together, so that the sheet fits on two pages.
-const ROWS_MAX: usize = 144;
 
 #[derive(Properties, PartialEq)]
 pub struct RevisionSheetProps {
@@ -91,7 +88,7 @@ struct Sheet<'a> {
 
 impl Sheet<'_> {
     fn draw(&self) -> Html {
-        let Self { files, game, revision, progress, played: (_, runs) } = self;
+        let Self { files, game, revision, progress, played: (wins, runs) } = self;
         let section = files.prose.section(REVISION_SECTION);
         let (rules, missing): (Vec<_>, Vec<_>) =
             game.rules().iter().filter(|it| !it.inherited).partition(|it| self.is_earned(it));
@@ -100,10 +97,10 @@ impl Sheet<'_> {
             true => argument_step(files, step, Some(&Callback::noop())),
             false => html! { <li class="missing">{ t!("revision-step-missing") }</li> },
         };
-        let rows_max = ROWS_MAX / rules.iter().filter_map(|rule| self.attack(rule)).count().max(6);
         html! {
+            <>if !wins.is_empty() { { storyboard::legend() } }
             <div class="cards">
-                { for rules.into_iter().map(|rule| self.rule(rule, rows_max)) }
+                { for rules.into_iter().map(|rule| self.rule(rule)) }
                 if !missing.is_empty() {
                     <section class="missing"><p>{ t!("revision-rules-missing", count = missing.len()) }</p></section>
                 }
@@ -116,7 +113,7 @@ impl Sheet<'_> {
                     if !operations.is_empty() { <section><h2>{ t!("revision-costs") }</h2>{ costs::table(files, &operations, runs, None) }</section> }
                     if !section.then.is_empty() { <section><h2>{ t!("revision-when-not") }</h2>{ prose_blocks(&section.then) }</section> }
                 }
-            </div>
+            </div></>
         }
     }
 
@@ -131,7 +128,7 @@ impl Sheet<'_> {
         levels.find_map(|level| self.played.0.iter().find(|(own, _)| *own == level))
     }
 
-    fn rule(&self, rule: &SheetRule, rows_max: usize) -> Html {
+    fn rule(&self, rule: &SheetRule) -> Html {
         let Self { files, game, .. } = self;
         let sheet = files.lesson.sheet_id().and_then(|id| files.prose.section(id));
         let right = game.earned_options(game.steps.len());
@@ -145,7 +142,7 @@ impl Sheet<'_> {
                 <p class="rule">{ sentence(sheet, &rule.id, option) }</p>
                 if let Some((level, traces)) = attack {
                     <h3>{ t!("revision-attack-on", title = level.title.as_str()) }</h3>
-                    { diagram::attack(traces, &line(&level.goal), Some(&rule.id), rows_max) }
+                    { storyboard::attack(traces, &line(&level.goal), &rule.id) }
                     <p>{ line(&level.then) }</p>
                 }
             </section>

@@ -53,6 +53,7 @@ pub fn LessonMap(props: &LessonMapProps) -> Html {
         let first_unit = plan.first_unit_of(track);
         let (id, is_pressed) = (wanted.clone().unwrap_or_else(|| "all".to_owned()), map.track == track);
         let onclick = move |_| {
+            // Without storage, the choice only lasts as long as the map is open.
             choose_track(wanted.as_deref());
             setter.set(Choice { track: wanted.clone(), first_unit, unit: None });
             refresh.emit(());
