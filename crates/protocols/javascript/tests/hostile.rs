@@ -122,6 +122,11 @@ fn ordinary_javascript_works() {
         "const entry = {}; (this.disk.log ??= []).push(entry); if (!this.disk.log.includes(entry)) throw 1;",
         "const down = n => n && 1 + down(n - 1); down(100);",
         "if (this.disk.hasOwnProperty('y')) throw 1;",
+        // A list that grows at its end is saved in a quicker way, which must not lose other changes.
+        "[l => l.reverse(), l => l[0].n++, l => l.splice(1, 1, 5, 6), l => l.length--, l => delete l[1]].forEach((change, i) => {
+           const json = this.disk[`json${i}`] ?? '[{\"n\":1},2,3]', lists = [this.disk[i] ??= JSON.parse(json), JSON.parse(json)];
+           if (JSON.stringify(lists[0]) !== json) throw 1;
+           for (const list of lists) change(list), list.push(7, 8), this.disk[`json${i}`] = JSON.stringify(list); });",
         // Each call leaves garbage that only the cycle collector frees.
         "const cycle = { text: 'x'.repeat(9e6) }; cycle.self = cycle;",
     ] {
