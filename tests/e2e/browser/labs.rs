@@ -255,6 +255,15 @@ fn the_page_and_the_command_line_find_the_same_run(page: &Page) {
 }
 
 #[browser_test(LAPTOP.still())]
+fn the_last_failed_test_runs_early_but_an_earlier_failure_counts(page: &Page) {
+    let forgetful = SOLUTION.replace("this.disk", "this.memory");
+    open_lab(page);
+    test(page, &forgetful, "5 of 15");
+    test(page, &forgetful.replace("op.id > (lastId[client] ?? 0)", "op.id !== lastId[client]"), "4 of 15");
+    page.see("[data-test=late-copies][data-status=failed] ~ [data-test=restart][data-status=waiting]");
+}
+
+#[browser_test(LAPTOP.still())]
 fn bad_code_shows_an_error_and_the_page_keeps_working(page: &Page) {
     open_short_lab(page);
     for (statement, message) in [
