@@ -94,7 +94,7 @@ fn each_whole_sheet_prints_on_two_pages(page: &Page) {
         page.store(&progress_key(&game).replace("progress", "work"), &work.write());
         page.go(&format!("lessons/{}/?sheet", game.id));
         page.see(".cards .storyboard");
-        page.see_no(".cards .missing");
+        page.see_no(":is(section, li).missing");
         assert!((1..=2).contains(&page.printed_pages()), "{}", game.id);
     }
 }
