@@ -4,7 +4,7 @@
 import { Editor } from "./workshop-editor.js";
 import { element, translator } from "./workshop-elements.js";
 import { languageOf, showApiInText } from "./workshop-language.js";
-import { sentence, summary, testList } from "./workshop-results.js";
+import { sentence, showTests, summary } from "./workshop-results.js";
 
 /** @import { Words } from "./workshop-elements.js" */
 /** @typedef {{ why: string | Words, details?: string[] }} Fault */
@@ -155,8 +155,8 @@ export class ProgramWorkshop {
     };
     const why = fault ? words : report?.failure?.context ? say(report.failure.why) : "", place = /([\w.-]+):(\d+)/.exec(why);
     if (place) goTo(Number(place[2]) || 1, place[1]);
-    const list = fault ? fault.details?.length && element("pre", {}, fault.details.join("\n")) : report && testList(report, say, { page: this.#page, goTo });
-    if (list || !isRunning) parts.tests.replaceChildren(...list ? [list] : []);
-    parts.tests.querySelector("[data-status=failed], [data-status=running]")?.scrollIntoView({ block: "nearest" });
+    if (fault?.details?.length) parts.tests.replaceChildren(element("pre", {}, fault.details.join("\n")));
+    else if (report && !fault) showTests(parts.tests, report, say, { page: this.#page, goTo });
+    else if (!isRunning) parts.tests.replaceChildren();
   }
 }

@@ -17,13 +17,30 @@ export function summary({ report, isAttack, isRunning }, say) {
   return [report.failure ? say("workshop-passed-some", { passed, all }) : say("workshop-passed-all", { all }), status];
 }
 
-export function testList({ tests, failure, recap }, say, actions) {
-  return element("ol", {}, tests.map(({ id, title, about, status, progress }) =>
+// The result that each item of a list shows, as JSON.
+const shown = new WeakMap();
+
+// Shows a report's tests in `parent`, and scrolls to the failed one, or else to the running one. Only the items that have changed
+// are drawn again: that leaves the processor to the tests, and a learner can read about a failure while other tests still run.
+export function showTests(parent, { tests, failure, recap }, say, actions) {
+  const draw = ({ id, title, about, status, progress }) =>
     element("li", { "data-test": id, "data-status": status, title: say(about) },
       element("span", { class: "sign", role: "img", "aria-label": say(STATUSES[status]) }, MARKS[status]),
       element("div", {},
         element("b", {}, say(title)), progress && element("small", {}, say(progress)),
-        status === "failed" && [element("p", { class: "about" }, say(about)), ...failureDetails(failure, recap, say, actions)]))));
+        status === "failed" && [element("p", { class: "about" }, say(about)), ...failureDetails(failure, recap, say, actions)]));
+  const focused = () => parent.querySelector("[data-status=failed]") ?? parent.querySelector("[data-status=running]");
+  const before = { ...focused()?.dataset };
+  if (parent.querySelector(":scope > ol")?.children.length !== tests.length) parent.replaceChildren(element("ol", {}, tests.map(() => element("li", {}))));
+  [...parent.firstChild.children].forEach((old, index) => {
+    const json = JSON.stringify([tests[index], tests[index].status === "failed" && failure]);
+    if (shown.get(old) === json) return;
+    const item = draw(tests[index]);
+    shown.set(item, json);
+    old.replaceWith(item);
+  });
+  const after = focused();
+  if (after?.dataset.test !== before.test || after?.dataset.status !== before.status) after?.scrollIntoView({ block: "nearest" });
 }
 
 // Texts about properties are written as the end of a sentence. Node names keep their case.

@@ -5,7 +5,7 @@ import { element, translator } from "./workshop-elements.js";
 import { Judge } from "./workshop-judge.js";
 import { chosenLanguage, drawSetup, languageMenu, showApiInText } from "./workshop-language.js";
 import { ProgramWorkshop, isLive, isProgram } from "./workshop-local.js";
-import { sentence, summary, testList } from "./workshop-results.js";
+import { sentence, showTests, summary } from "./workshop-results.js";
 
 const FILE_BYTES_MAX = 64 * 1024;
 
@@ -166,8 +166,6 @@ class Workshop {
   }
 
   #reported(job, report) {
-    // The test that failed last time can fail again while earlier ones still run. The learner may be reading about it already.
-    const isSameFailure = Boolean(report.failure) && report.failure.test === job.report?.failure?.test;
     Object.assign(job, { report, isRunning: !report.is_finished });
     // Code that's too large would also make the run and the hand-in too large.
     const isKept = report.is_finished && job.code.length <= FILE_BYTES_MAX;
@@ -181,8 +179,7 @@ class Workshop {
       // A test's hint wouldn't help with an exception.
       this.#page.tested(job.code, job.error ? "too-many-lines" : failure?.context ? "exception" : failure?.test);
     }
-    this.#draw(isSameFailure);
-    if (!isSameFailure) this.#parts.tests.querySelector(`[data-status=${failure ? "failed" : "running"}]`)?.scrollIntoView({ block: "nearest" });
+    this.#draw();
   }
 
   #stop() {
@@ -252,15 +249,11 @@ class Workshop {
     this.#parts.menu.style.inset = `${bottom + 4}px ${innerWidth - right}px auto auto`;
   }
 
-  #draw(keepsFailure = false) {
+  #draw() {
     const { report, isRunning } = this.#job;
     this.#parts.attack.textContent = this.#say(isRunning ? "workshop-stop" : "workshop-attack");
     // While the same tests start again, the old list keeps the editor from jumping.
-    const list = report && testList(report, this.#say, { page: this.#page, goTo: line => this.#editor.goTo(line) });
-    if (keepsFailure) {
-      const items = [...list.children];
-      this.#parts.tests.querySelectorAll("[data-test]").forEach((item, index) => item.dataset.status === "failed" || item.replaceWith(items[index]));
-    } else if (list) this.#parts.tests.replaceChildren(list);
+    if (report) showTests(this.#parts.tests, report, this.#say, { page: this.#page, goTo: line => this.#editor.goTo(line) });
     else if (!isRunning) this.#parts.tests.replaceChildren();
     this.#drawSummary();
   }
