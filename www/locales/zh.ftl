@@ -2560,6 +2560,7 @@ revision-told-interrupt = { $to } 处理了 { $from } 的 { $name }，随即崩�
 revision-refuses = 拒绝 ≤ { $round }
 revision-changed = 刚刚改变
 revision-stopped = 已崩溃或卡住
+revision-flaw = ，当时你的规则还是错的：
 revision-waits = 虚线表示这封信等了多久。
 revision-abridged = 例行的信件已省略。
 revision-refusal = { $name }：拒绝

@@ -29,14 +29,16 @@ fn a_crowd_of_letters_is_limited_has_few_words_and_a_click_stops_it(page: &Page)
 }
 
 #[browser_test(LAPTOP.still())]
-fn the_event_list_keeps_up_in_real_time_and_then_reuses_its_rows(page: &Page) {
+fn in_real_time_letters_are_specks_and_the_event_list_keeps_up_and_then_reuses_its_rows(page: &Page) {
     step_to_a_crowd(page);
     page.open_drawer("state");
     page.full_speed();
     page.play();
     page.until("a full list", "one('.event.at').dataset.event > 200", Value::Null);
-    assert_eq!(page.count(".event-row"), 8);
+    assert_eq!((page.count(".event-row"), page.count(".letter")), (8, 0));
+    page.see(".speck");
     page.pause();
+    page.see(".letter.open");
     page.until("all rows", "all('.event-row').length === 120", Value::Null);
     page.see(&format!(".event.at[data-event='{}']", page.clock().event));
 

@@ -70,7 +70,10 @@ fn the_sheet_grows_and_counts_what_a_booking_costs(page: &Page) {
     page.click("[data-run=with-five] button");
     page.read(".sequence", "Cork");
     page.must_be_accessible("the costs");
-    page.go(&format!("lessons/{RAFT}/?sheet"));
+    page.press("Escape");
+    page.click("[data-action=diagram]");
+    page.click("[data-sheet]");
+    page.read("[data-rule=no-op] h3", "when your rule was still wrong");
     page.read("[data-rule=no-op] .storyboard mark", "Leave Ada’s booking unsold");
     page.see_no("[data-rule=commit]");
     assert_eq!(page.value("all('[data-run=with-five] td').map(it => it.textContent)", ""), json!(["1", "8", "5"]));

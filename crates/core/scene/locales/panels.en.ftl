@@ -473,6 +473,7 @@ revision-told-interrupt = { $to } handles { $from }’s { $name }, and crashes.
 revision-refuses = refuses ≤ { $round }
 revision-changed = has just changed
 revision-stopped = down or frozen
+revision-flaw = , when your rule was still wrong:{" "}
 revision-waits = A dashed line shows how long a letter waited.
 revision-abridged = Routine letters are left out.
 revision-refusal = { $name }: no

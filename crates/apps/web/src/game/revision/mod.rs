@@ -20,7 +20,7 @@ use yew::{Callback, Html, Properties, component, html};
 
 pub use self::sheet::RevisionSheet;
 use self::{argument::Argument, challenge::Challenge, costs::Costs, overlap::Groups, picture::SavePicture};
-use super::{BoardProgram, takeaway::Takeaway, words::line};
+use super::{BoardProgram, ending::sheet_href, takeaway::Takeaway, words::line};
 use crate::{
     files::LessonFiles,
     platform::{use_task, use_translation},
@@ -88,7 +88,10 @@ fn Attack(AttackProps { files, screen }: &AttackProps) -> Html {
                     { diagram::attack(traces, &goal, rule) }
                     <p>{ for section.map(|section| line(&section.then)) }</p>
                 </div>
-                <p class="line"><SavePicture name={format!("{}-{}", files.file_stem(), screen.saved.step)} /></p>
+                <p class="line">
+                    if let Some(href) = sheet_href(files) { <a class="btn" {href} data-sheet="">{ t!("takeaway-sheet") }</a> }
+                    <SavePicture name={format!("{}-{}", files.file_stem(), screen.saved.step)} />
+                </p>
             </>
         }
     })

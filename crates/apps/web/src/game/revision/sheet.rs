@@ -131,17 +131,22 @@ impl Sheet<'_> {
     fn rule(&self, rule: &SheetRule) -> Html {
         let Self { files, game, .. } = self;
         let sheet = files.lesson.sheet_id().and_then(|id| files.prose.section(id));
-        let right = game.earned_options(game.steps.len());
-        let option = rule.options.iter().map(|option| option.id.as_str()).find(|id| right.iter().any(|own| own == id));
+        let among = |chosen: &[String]| rule.options.iter().map(|it| &it.id).find(|id| chosen.contains(id));
+        let option = among(&game.earned_options(game.steps.len()));
         let name = sheet.and_then(|sheet| sheet.note(&rule.id)?.text.get(1..)).filter(|name| !name.is_empty());
-        let attack =
-            self.attack(rule).and_then(|(level, traces)| Some((files.prose.section(game.steps[*level].id())?, traces)));
+        let attack = self.attack(rule).and_then(|(level, traces)| {
+            let flaw = among(&game.options_at(*level)).filter(|id| Some(*id) != option);
+            let flaw = flaw.and_then(|id| sheet?.question.as_ref()?.choice(id));
+            Some((files.prose.section(game.steps[*level].id())?, flaw, traces))
+        });
         html! {
             <section data-rule={rule.id.clone()}>
                 if let Some(name) = name { <h2>{ line(name) }</h2> }
-                <p class="rule">{ sentence(sheet, &rule.id, option) }</p>
-                if let Some((level, traces)) = attack {
-                    <h3>{ t!("revision-attack-on", title = level.title.as_str()) }</h3>
+                <p class="rule">{ sentence(sheet, &rule.id, option.map(String::as_str)) }</p>
+                if let Some((level, flaw, traces)) = attack {
+                    <h3>{ t!("revision-attack-on", title = level.title.as_str()) }
+                        if let Some(flaw) = flaw { { t!("revision-flaw") }<span class="flaw">{ line(&flaw.text) }</span> }
+                    </h3>
                     { storyboard::attack(traces, &line(&level.goal), &rule.id) }
                     <p>{ line(&level.then) }</p>
                 }

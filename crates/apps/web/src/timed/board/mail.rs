@@ -51,7 +51,7 @@ impl<'a> Mail<'a> {
     pub fn new(props: &'a FloorProps, rows: &'a Rows, height: f64) -> Self {
         let scene = &*props.scene;
         let letter = |flight: &'a FlightView| Letter { flight, envelope: envelope(props, flight), is_open: false };
-        let flights = || scene.flights.iter().map(|flight| &**flight);
+        let flights = || scene.flights.iter().map(|flight| &**flight).filter(|_| !props.is_fast);
         let is_in_hand = |flight: &&FlightView| props.in_hand.as_ref() == Some(&flight.id);
         let in_hand = flights().find(is_in_hand).map(|flight| Letter { is_open: true, ..letter(flight) });
         let mut waiting = Vec::from_iter(flights().filter(|it| !is_in_hand(it) && is_shown(props, it)).map(letter));
@@ -91,12 +91,18 @@ impl<'a> Mail<'a> {
 
     /// The letters that have just arrived while time runs.
     pub fn arrivals(&self) -> impl Iterator<Item = Envelope> {
-        let FloorProps { scene, is_playing, .. } = self.props;
-        let flights = scene.flights.iter().filter(|it| *is_playing && it.fate == Fate::Delivered);
+        let FloorProps { scene, is_playing, is_fast, .. } = self.props;
+        let flights = scene.flights.iter().filter(|it| *is_playing && !*is_fast && it.fate == Fate::Delivered);
         flights.filter(|flight| !is_routine(scene, flight)).map(|flight| envelope(self.props, flight))
     }
 
     pub fn inbox(&self, node: NodeId) -> Html {
+        if self.props.is_fast {
+            // Specks are all alike, so a frame keeps their elements.
+            let flights = self.props.scene.flights.iter().filter(|it| it.to == node && is_shown(self.props, it));
+            let specks = flights.take(INBOX_MAX).map(|_| html! { <i class="speck" /> });
+            return html! { <div key={node.to_string()} class="inbox"><div class="closed">{ for specks }</div></div> };
+        }
         let own = || self.waiting.iter().filter(|letter| letter.flight.to == node).take(INBOX_MAX);
         let draw = |letter: &Letter<'_>| {
             let parts = html! { <>{ self.paper(letter, false) }{ self.drop_button(letter) }</> };

@@ -15,6 +15,8 @@ pub struct FloorProps {
     /// The open step's stakes, as the lesson declares them.
     pub stakes: Vec<Stake>,
     pub is_playing: bool,
+    /// Whether it plays too fast for anybody to read or tap a letter.
+    pub is_fast: bool,
     /// The nodes that can be chosen.
     pub choices: Vec<NodeId>,
     /// Whether one of them has to be chosen next.
@@ -61,11 +63,12 @@ impl FloorProps {
     /// A board on which nothing can be chosen.
     pub fn still(scene: Rc<Scene>) -> Self {
         let (stakes, choices, chosen, in_hand, on_pass, moves, repairs, on_select, by_hand) = Default::default();
-        let (is_playing, is_aiming, is_formal) = (false, false, false);
+        let (is_playing, is_fast, is_aiming, is_formal) = Default::default();
         Self {
             scene,
             stakes,
             is_playing,
+            is_fast,
             choices,
             is_aiming,
             chosen,

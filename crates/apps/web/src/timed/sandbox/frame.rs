@@ -14,7 +14,7 @@ use crate::{
     platform::use_query,
     timed::{
         board::{FloorProps, PlacedMove},
-        run::{AppState, Dialog, SearchState, Selection, Session, is_routine},
+        run::{AppState, Dialog, Motion, SearchState, Selection, Session, is_routine},
         search::search_status,
         widgets::draw_dials,
     },
@@ -76,6 +76,7 @@ impl Sandbox<'_> {
         let (selecting, selected) = (session.clone(), session.state.selected.clone());
         let floor = FloorProps {
             is_playing: session.state.playing,
+            is_fast: session.state.motion() == Motion::Fast,
             choices: scene.nodes.iter().map(|node| node.id).filter(|_| clip.is_none()).collect(),
             chosen: if let Some(Selection::Node(id)) = selected { Some(id) } else { None },
             in_hand: match &selected {
