@@ -36,7 +36,7 @@ fn win(id: &str, level: &str, moves: &[&str]) -> Trace {
 }
 
 fn diagram(id: &str, level: &str, moves: &[&str]) -> Sequence {
-    Sequence::of_attack(&win(id, level, moves), None, 20)
+    Sequence::of_attack(&win(id, level, moves), None, 40)
 }
 
 fn spell(id: &str, sequence: &Sequence) -> String {
@@ -110,10 +110,10 @@ fn each_attack_on_a_sheet_has_a_fatal_moment_and_fits() {
         assert!(attacks.len() >= 3 && !revision.costs.is_empty(), "{id}");
         for level in attacks.into_iter().map(|index| game.steps[index].id()) {
             let trace = win(id, level, &[]);
-            let (sequence, moments) = (Sequence::of_attack(&trace, None, 20), Moment::of_attack(&trace, None));
+            let (sequence, moments) = (Sequence::of_attack(&trace, None, 40), Moment::of_attack(&trace, None));
             assert!(moments.len() <= 9 && moments.iter().filter(|it| it.is_fatal).count() == 1, "{id}, {level}");
             assert_eq!(moments.last().map(|it| it.after), Some(&sequence.after), "{id}, {level}");
-            assert!(sequence.fatal.is_some() && sequence.rows.len() <= 24, "{id}, {level}:\n{}", spell(id, &sequence));
+            assert!(sequence.fatal.is_some() && sequence.rows.len() <= 40, "{id}, {level}:\n{}", spell(id, &sequence));
         }
     }
 }
@@ -244,8 +244,7 @@ fn every_mistake_can_come_back_and_every_day_has_a_puzzle() {
     let steps = games.iter().flat_map(|own| own.steps.iter().map(move |step| (&own.id, step)));
     let missable = steps.filter(|(_, step)| ["level", "exam"].contains(&step.kind()));
     let unchanged = Vec::from_iter(missable.filter(|(id, step)| review(id, step.id(), 20_270_131).is_none()));
-    eprintln!("{:?}", Vec::from_iter(unchanged.iter().map(|(_, step)| step.id())));
-    assert!(unchanged.len() <= 10, "{:?}", Vec::from_iter(unchanged.iter().map(|(_, step)| step.id())));
+    assert!(unchanged.len() <= 0, "{:?}", Vec::from_iter(unchanged.iter().map(|(_, step)| step.id())));
     let practiced = Vec::from_iter(games.iter().filter(|it| it.has_practice()));
     for seed in (1..=12).flat_map(|month| (1..=31).map(move |day| 20_270_000 + 100 * month + day)) {
         let (game, board) = game(&practiced[seed as usize % practiced.len()].id);

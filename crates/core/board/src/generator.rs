@@ -172,7 +172,8 @@ impl<'a> Positions<'a> {
         (Some(&look) != known).then_some(())?;
         let par = match arena.solve(&[]) {
             Solution::Moves(way) => Some(way.len() as u32),
-            Solution::Impossible(states) if states >= STATES_MIN => None,
+            // A step that comes back can be as small as it was at first.
+            Solution::Impossible(states) if states >= STATES_MIN || known.is_some() => None,
             _ => return None,
         };
         Some((LevelVariation { rules, start, par, reasons: Vec::new() }, look))

@@ -64,8 +64,6 @@ pub struct SequenceRow {
     pub letter: Option<SentLetter>,
     /// Whether that letter answers one that its sender has refused.
     pub is_refusal: bool,
-    /// The reply that comes straight back, if it shares the row.
-    pub reply: Option<SentLetter>,
     /// If something has overtaken the letter: how many rows came before it was sent.
     pub waits_since: Option<usize>,
     /// For a request: the sentence that says which button was pressed.
@@ -79,36 +77,31 @@ pub struct SequenceRow {
 }
 
 impl Sequence {
-    /// A win, up to its damage. If it has more than `rows_max` rows, a reply shares its letter's row, and then the least
-    /// important events are left out. What a node says about `rule` always stays.
+    /// A win, up to its damage. If it has more than `rows_max` rows, the least important events are left out. What a node
+    /// says about `rule` always stays.
     pub fn of_attack(trace: &Trace, rule: Option<&str>, rows_max: usize) -> Self {
         let (fatal, weights) = (fatal_step(trace), weights(trace, rule));
         // After the damage, only the learner's own moves still belong to the story.
         let is_told = |index: usize| fatal.is_none_or(|fatal| index <= fatal) || trace.steps[index].is_move;
-        let with = |(least, joins_replies): (Weight, bool)| {
+        let with = |least: Weight| {
             let is_kept = |index: usize| Some(index) == fatal || is_told(index) && weights[index] >= Some(least);
             let kept = Vec::from_iter((0..weights.len()).map(is_kept));
-            let mut sequence =
-                Self { is_abridged: least > Weight::Cause, ..Self::new(trace, &kept, fatal, joins_replies) };
+            let mut sequence = Self { is_abridged: least > Weight::Cause, ..Self::new(trace, &kept, fatal) };
             if fatal.is_none() {
                 sequence.cut_off_repeats();
                 sequence.fatal = sequence.rows.len().checked_sub(1);
             }
             sequence
         };
-        let details = [(Weight::Cause, false), (Weight::Cause, true), (Weight::Change, true), (Weight::Remark, true)];
-        details
-            .into_iter()
-            .map(with)
-            .find(|it| it.rows.len() <= rows_max)
-            .unwrap_or_else(|| with((Weight::Decision, true)))
+        let mut details = [Weight::Cause, Weight::Change, Weight::Remark].into_iter().map(with);
+        details.find(|it| it.rows.len() <= rows_max).unwrap_or_else(|| with(Weight::Decision))
     }
 
     /// An operation with every letter that arrives, so that a reader can count them.
     pub fn of_operation(trace: &Trace) -> Self {
         let arrives = |index: usize| index >= trace.start && trace.steps[index].verb == Verb::Deliver;
         let is_kept = |(index, weight): (usize, Option<Weight>)| weight.is_some() || arrives(index);
-        Self::new(trace, &Vec::from_iter(weights(trace, None).into_iter().enumerate().map(is_kept)), None, false)
+        Self::new(trace, &Vec::from_iter(weights(trace, None).into_iter().enumerate().map(is_kept)), None)
     }
 
     /// A cluster that's stuck can try the same thing again and again.
@@ -123,23 +116,17 @@ impl Sequence {
         }
     }
 
-    fn new(trace: &Trace, kept: &[bool], fatal: Option<usize>, joins_replies: bool) -> Self {
+    fn new(trace: &Trace, kept: &[bool], fatal: Option<usize>) -> Self {
         // Each row, with the index of its step.
         let mut rows = Vec::<(usize, SequenceRow)>::new();
         // For each step, how many rows there are once it has happened.
         let mut heights = vec![0; trace.steps.len()];
         for (index, step) in trace.steps.iter().enumerate() {
             let mut row = SequenceRow::of(trace, index);
-            let answers_last_row = rows.last().is_some_and(|(last, _)| asker(trace, step) == Some(*last));
             // A person's letter to their own agent, and a timer that expires without a word, have no row of their own.
             let is_unseen = step.verb == Verb::Deliver && row.letter.as_ref().is_none_or(SentLetter::is_private)
                 || step.verb == Verb::Timeout && !step.is_move && row.remark.is_none();
             match rows.last_mut() {
-                Some((_, last))
-                    if joins_replies && answers_last_row && step.verb == Verb::Deliver && last.reply.is_none() =>
-                {
-                    (last.reply, last.remark) = (row.letter, last.remark.take().or(row.remark));
-                }
                 Some((_, last)) if kept[index] && is_unseen => last.remark = row.remark.or(last.remark.take()),
                 _ if kept[index] && !is_unseen => {
                     let sent = row.letter.as_ref().map(|letter| letter.cause.map_or(0, |cause| heights[cause]));
@@ -178,7 +165,6 @@ impl SequenceRow {
             place: step.place.clone(),
             letter,
             is_refusal: asked.is_some_and(|asked| refusal(asked).is_some() && asker(trace, asked).is_none()),
-            reply: None,
             waits_since: None,
             request: step.request.clone(),
             count: 1,

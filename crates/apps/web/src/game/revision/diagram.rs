@@ -18,8 +18,8 @@ use crate::{
     widgets::draw_picture,
 };
 
-/// The most rows that a diagram should have. That's about two screens.
-const ROWS_MAX: usize = 32;
+/// The most rows that a diagram should have. That's about three screens.
+const ROWS_MAX: usize = 40;
 
 /// A win, with [one diagram](Sequence::of_attack) for each world.
 pub fn attack(traces: &[Trace], goal: &Html, rule: Option<&str>) -> Html {
@@ -104,12 +104,7 @@ fn event(sequence: &Sequence, index: usize, settled: &[u32], goal: &Html) -> Htm
     let arrow = format!("grid-area:{}/{left}/auto/{right}", 2 * index + 1);
     let wait =
         row.waits_since.map(|since| format!("grid-area:{}/{left}/{}/{right}", (2 * since).max(1), 2 * index + 2));
-    let class = classes!(
-        "arrow",
-        (to < from).then_some("back"),
-        row.waits_since.map(|_| "waits"),
-        row.reply.as_ref().map(|_| "answered")
-    );
+    let class = classes!("arrow", (to < from).then_some("back"), row.waits_since.map(|_| "waits"));
     let log = row.logged.as_ref().zip(row.node()).map(|(table, node)| Holdings::of(table, node, settled));
     let is_fatal = sequence.fatal == Some(index);
     let remark = row.remark.as_ref().map(|remark| {
@@ -136,8 +131,7 @@ fn label(row: &SequenceRow) -> Html {
     let Some(letter) = &row.letter else { return html! { <em>{ event_words(row) }</em> } };
     let route = Text::new(if row.verb == Verb::Drop { "board-did-drop" } else { "board-did-deliver" });
     let route = say(&route.with("from", letter.from).with("to", letter.to));
-    let reply = row.reply.as_ref().map(|reply| format!(" → {}", formal_name(reply)));
-    html! { <>{ letter_name(row, letter) }{ reply }<span class="sr">{ " " }{ route }</span></> }
+    html! { <>{ letter_name(row, letter) }<span class="sr">{ " " }{ route }</span></> }
 }
 
 pub fn letter_name(row: &SequenceRow, letter: &SentLetter) -> String {
