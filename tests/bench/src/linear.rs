@@ -1,6 +1,6 @@
-//! Measures the linearizability check on key-value histories, for comparison with porcupine.
+//! Measures the linearizability check on key-value histories.
 //!
-//! Porcupine's test histories aren't included, so we generate similar ones. They have ten keys. Half of the calls are
+//! The histories are generated, and similar to those in porcupine's tests. They have ten keys. Half of the calls are
 //! reads, and the rest are short appends and occasional puts. Only a few clients are fast at any time, so the other
 //! clients' calls stay pending for a long time.
 

@@ -2,7 +2,7 @@
 
 use std::{env, process::Command};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 
 use crate::{
     jobs, languages,
@@ -13,61 +13,41 @@ use crate::{
     searched::{self, SearchStats},
     table::{self, Row, Section},
     web,
-    workload::Counts,
 };
 
-/// The throughput of the best-known JavaScript model of Raft. It isn't measured here.
-const JAVASCRIPT_MESSAGES_PER_SECOND: f64 = 190_000.0;
-/// The target for recorded runs, as a multiple of the JavaScript model's throughput.
-const JAVASCRIPT_FACTOR: f64 = 10.0;
-/// The throughput of raft-rs on the machine where the target was set (two cores, link-time optimization). It's used if
-/// raft-rs isn't built in.
-const PEER_ENTRIES_PER_SECOND: f64 = 231_000.0;
-/// How long porcupine, the best-known checker, takes on its own histories with 10 and 50 clients. They aren't
-/// measured here.
-const PORCUPINE_10_MS: f64 = 0.5;
-const PORCUPINE_50_MS: f64 = 145.0;
 /// The target for the time to seek to any event of a long history.
 const SEEK_MS: f64 = 16.0;
 /// The target for a long history's memory use.
 const HISTORY_MB: f64 = 64.0;
 /// The target for a single-threaded search, as a multiple of stateright's speed.
-const SEARCH_FACTOR: f64 = 2.0;
+const SEARCH_FACTOR: f64 = 4.0;
 /// The target for a search with two threads, as a multiple of its speed with one.
-const THREADS_FACTOR: f64 = 1.5;
+const THREADS_FACTOR: f64 = 1.8;
 /// The target for committed entries, as a multiple of raft-rs's speed.
-const PEER_FACTOR: f64 = 1.5;
+const PEER_FACTOR: f64 = 2.0;
 /// The target for a search's memory use per state.
 const STATE_BYTES: f64 = 100.0;
 /// The target for a search in the page's worker, as a fraction of native speed.
 const WORKER_SHARE: f64 = 0.6;
 
-/// Runs the benchmarks and prints the results. The browser benchmarks need the site that `cargo xtask bench` builds.
-/// With the argument `placements`, only the key placement benchmarks run.
+/// Runs the part of the benchmarks that the argument names, and prints the results.
 pub fn main() -> Result<()> {
-    if env::args().nth(1).is_some_and(|part| part == "placements") {
-        placed::print();
-        return Ok(());
+    match env::args().nth(1).as_deref() {
+        Some("engine") => {
+            println!("A ratio of 1 or more meets the target.");
+            show(&[rates_section("native", &rates::measure()), history_section(&history()?)]);
+            show(&[search_section(searched::measure()?), linear_section(), jobs::section()]);
+            show(&[languages::section()?]);
+            print!("{}", output_of("quorum-bench-transactions")?);
+            placed::print();
+        }
+        Some("page") => {
+            let native = searched::measure()?[0].states_per_second();
+            show(&[rates_section("wasm in Chromium", &web::rates()), worker_section(native, web::search())]);
+        }
+        Some("placements") => placed::print(),
+        _ => bail!("usage: cargo xtask bench [engine | page | placements]"),
     }
-    println!("5 servers in memory, one thread, 8-byte entries, 16 pending. A ratio of 1 or more meets the target.");
-    let mut sections = vec![rates_section("native", &rates::measure())];
-    sections.push(history_section(&history()?));
-    let searches = searched::measure()?;
-    sections.push(search_section(searches));
-    sections.push(linear_section());
-    sections.push(jobs::section());
-    sections.push(languages::section()?);
-    show(&sections);
-    print!("{}", output_of("quorum-bench-transactions")?);
-    placed::print();
-    if env::var_os("QUORUM_SITE").is_none() {
-        println!(
-            "\nQUORUM_SITE isn't set. Run `cargo xtask bench` to build the site and include the browser benchmarks."
-        );
-        return Ok(());
-    }
-    let wasm = web::rates();
-    show(&[rates_section("wasm in Chromium", &wasm), worker_section(searches[0].states_per_second(), web::search())]);
     Ok(())
 }
 
@@ -75,33 +55,16 @@ fn show(sections: &[Section]) {
     print!("{}", table::print(sections));
 }
 
-fn rates_section(machine: &str, rates: &Rates) -> Section {
-    let (title, peer) = match rates.peer {
-        Some(peer) => (format!("Raft, {machine}; targets: raft-rs 0.7 in the same run"), peer),
-        None => {
-            let entries = PEER_ENTRIES_PER_SECOND as u64;
-            let title =
-                format!("Raft, {machine}; targets: raft-rs 0.7 on another machine (build with --features raft-rs)");
-            (title, Counts { entries, messages: 16 * entries, seconds: 1.0 })
-        }
-    };
-    let Rates { kernel, recorded, programmed, .. } = rates;
-    let targets = JAVASCRIPT_FACTOR * JAVASCRIPT_MESSAGES_PER_SECOND;
+fn rates_section(machine: &str, Rates { kernel, peer, recorded, programmed }: &Rates) -> Section {
+    let against = if peer.is_some() { "raft-rs 0.7 in the same run" } else { "none (build with --features raft-rs)" };
+    let title = format!("Raft, {machine}, 5 servers in memory, 8-byte entries, 16 pending; peer: {against}");
+    let entries = peer.map(|peer| PEER_FACTOR * peer.entries_per_second());
+    let (messages, per_entry) = peer.map(|peer| (peer.messages_per_second(), peer.messages_per_entry())).unzip();
     let rows = vec![
-        Row::at_least(
-            "committed entries (target: 1.5 × raft-rs)",
-            "entries/s",
-            PEER_FACTOR * peer.entries_per_second(),
-            kernel.entries_per_second(),
-        ),
-        Row::at_least("messages delivered", "messages/s", peer.messages_per_second(), kernel.messages_per_second()),
-        Row::at_most("messages per entry", "messages", peer.messages_per_entry(), kernel.messages_per_entry()),
-        Row::at_least(
-            "messages with recording (target: 10 × a JavaScript model)",
-            "messages/s",
-            targets,
-            recorded.messages_per_second(),
-        ),
+        Row::at_least("committed entries (target: 2 × raft-rs)", "entries/s", entries, kernel.entries_per_second()),
+        Row::at_least("messages delivered", "messages/s", messages, kernel.messages_per_second()),
+        Row::at_most("messages per entry", "messages", per_entry, kernel.messages_per_entry()),
+        Row::at_least("messages with recording", "messages/s", None, recorded.messages_per_second()),
         Row::at_least(
             "a learner's Raft in QuickJS (target: 1/30 of ours)",
             "steps/s",
@@ -135,24 +98,23 @@ fn history_section(stats: &HistoryStats) -> Section {
 }
 
 fn linear_section() -> Section {
-    let kinds = [(10, 337, PORCUPINE_10_MS), (50, 1_712, PORCUPINE_50_MS)];
+    let kinds = [(10, 337), (50, 1_712)];
     let flaws = [(Flaw::None, "linearizable"), (Flaw::LostUpdate, "a lost update"), (Flaw::StaleReads, "stale reads")];
     let shapes = kinds.into_iter().flat_map(|kind| flaws.map(|flaw| (kind, flaw)));
-    let rows = shapes.map(|((clients, operations, target), (flaw, kind))| {
+    let rows = shapes.map(|((clients, operations), (flaw, kind))| {
         let (median, worst) = linear::milliseconds(Shape { clients, operations, flaw });
         let label = format!("{clients} clients, {operations} operations, {kind} (worst seed {worst:.2})");
-        Row::at_most(&label, "ms", target, median)
+        Row::at_most(&label, "ms", None, median)
     });
-    let title =
-        "Linearizability of key-value histories, native, median of 7 seeds; targets: porcupine on its own files";
+    let title = "Linearizability of key-value histories, native, median of 7 seeds; porcupine doesn't run here";
     Section { title: title.to_owned(), rows: rows.collect() }
 }
 
 fn search_section([one, theirs, two, theirs_two]: [SearchStats; 4]) -> Section {
     let rate = SearchStats::states_per_second;
     let mut rows = vec![
-        Row::at_least("one thread (target: 2 × stateright)", "states/s", SEARCH_FACTOR * rate(&theirs), rate(&one)),
-        Row::at_least("two threads (target: 1.5 × one thread)", "states/s", THREADS_FACTOR * rate(&one), rate(&two)),
+        Row::at_least("one thread (target: 4 × stateright)", "states/s", SEARCH_FACTOR * rate(&theirs), rate(&one)),
+        Row::at_least("two threads (target: 1.8 × one thread)", "states/s", THREADS_FACTOR * rate(&one), rate(&two)),
         Row::at_least("two threads (target: stateright with two threads)", "states/s", rate(&theirs_two), rate(&two)),
         Row::at_most(
             "memory for states, as counted by the checker",

@@ -18,8 +18,8 @@ pub enum Relation {
 pub struct Row {
     /// What was measured.
     pub label: String,
-    /// The target value.
-    pub target: f64,
+    /// The target value, or `None` if it depends on a peer that didn't run.
+    pub target: Option<f64>,
     /// How the measurement should relate to the target.
     pub relation: Relation,
     /// The measured value.
@@ -30,30 +30,30 @@ pub struct Row {
 
 impl Row {
     /// A measurement that should be at most its target.
-    pub fn at_most(label: &str, unit: &'static str, target: f64, measured: f64) -> Self {
-        Self { label: label.to_owned(), target, relation: Relation::AtMost, measured, unit }
+    pub fn at_most(label: &str, unit: &'static str, target: impl Into<Option<f64>>, measured: f64) -> Self {
+        Self { label: label.to_owned(), target: target.into(), relation: Relation::AtMost, measured, unit }
     }
 
     /// A measurement that should be at least its target.
-    pub fn at_least(label: &str, unit: &'static str, target: f64, measured: f64) -> Self {
-        Self { label: label.to_owned(), target, relation: Relation::AtLeast, measured, unit }
+    pub fn at_least(label: &str, unit: &'static str, target: impl Into<Option<f64>>, measured: f64) -> Self {
+        Self { relation: Relation::AtLeast, ..Self::at_most(label, unit, target, measured) }
     }
 
     /// How many times better the measurement is than the target, so 1 or more is good. For `About`, it's the
     /// measurement divided by the target.
-    pub fn ratio(&self) -> f64 {
-        match self.relation {
-            Relation::AtLeast | Relation::About(_) => self.measured / self.target,
-            Relation::AtMost => self.target / self.measured,
-        }
+    pub fn ratio(&self) -> Option<f64> {
+        Some(match self.relation {
+            Relation::AtLeast | Relation::About(_) => self.measured / self.target?,
+            Relation::AtMost => self.target? / self.measured,
+        })
     }
 
     /// Whether the measurement meets the target.
     pub fn met(&self) -> bool {
-        match self.relation {
-            Relation::AtLeast | Relation::AtMost => self.ratio() >= 1.0,
-            Relation::About(share) => (self.ratio() - 1.0).abs() <= share,
-        }
+        self.ratio().is_some_and(|ratio| match self.relation {
+            Relation::AtLeast | Relation::AtMost => ratio >= 1.0,
+            Relation::About(share) => (ratio - 1.0).abs() <= share,
+        })
     }
 }
 
@@ -79,11 +79,11 @@ pub fn print(sections: &[Section]) -> String {
                 Relation::AtMost => "≤",
                 Relation::About(_) => "≈",
             };
-            let target = format!("{sign} {}", number(row.target));
+            let target = row.target.map(|target| format!("{sign} {}", number(target))).unwrap_or_default();
             let verdict = if row.met() { "" } else { "  missed" };
-            let (measured, ratio) = (number(row.measured), row.ratio());
-            let _infallible =
-                writeln!(text, "  {:60}{target:>11} {measured:>11}  {:12} {ratio:>6.2}{verdict}", row.label, row.unit);
+            let ratio = row.ratio().map_or("no peer ran".to_owned(), |ratio| format!("{ratio:>6.2}{verdict}"));
+            let (label, measured) = (&row.label, number(row.measured));
+            let _infallible = writeln!(text, "  {label:60}{target:>11} {measured:>11}  {:12} {ratio}", row.unit);
         }
     }
     text
@@ -122,9 +122,9 @@ mod tests {
 
     #[test]
     fn a_ratio_above_one_is_better_than_the_target_in_both_directions() {
-        let row = |relation, measured| Row { label: String::new(), target: 10.0, relation, measured, unit: "" };
-        assert_eq!(row(Relation::AtLeast, 20.0).ratio(), 2.0);
-        assert_eq!(row(Relation::AtMost, 20.0).ratio(), 0.5);
+        let row = |relation, measured| Row { relation, ..Row::at_most("", "", 10.0, measured) };
+        assert_eq!(row(Relation::AtLeast, 20.0).ratio(), Some(2.0));
+        assert_eq!(row(Relation::AtMost, 20.0).ratio(), Some(0.5));
         assert!(
             row(Relation::About(0.2), 11.9).met()
                 && !row(Relation::About(0.2), 12.1).met()
@@ -132,5 +132,7 @@ mod tests {
         );
         let missed = print(&[Section { title: String::new(), rows: vec![row(Relation::AtMost, 20.0)] }]);
         assert!(missed.contains("missed"), "{missed}");
+        let alone = print(&[Section { title: String::new(), rows: vec![Row::at_most("", "", None, 20.0)] }]);
+        assert!(alone.ends_with(" no peer ran\n"), "{alone}");
     }
 }

@@ -2,9 +2,10 @@
 
 use crate::project::Project;
 use crate::{browser, shell, site, tools};
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use std::ffi::OsString;
 use std::path::Path;
+use std::process::Command;
 
 /// The package with the benchmark.
 const BENCH: &str = "quorum-bench";
@@ -17,32 +18,38 @@ import init from './quorum-bench.js';
 init();
 </script>";
 
-/// Builds the site, which the benchmark measures too, and runs the benchmark with `options`.
+/// Runs the part of the benchmark that `options` name, or all of it. Only `page` needs the site and a browser.
 pub fn bench(project: &Project, options: Vec<OsString>) -> Result<()> {
-    if !project.has(BENCH) {
-        bail!("the workspace has no package {BENCH}");
-    }
-    tools::for_tests(project)?;
-    let dist = project.target.join("site");
-    site::build(project, "/lab/", &dist, site::Solutions::Included)?;
-    if options != ["placements"] && options != ["engine"] {
-        let mut command = project.command("node");
-        command.arg("tests/bench/page.mjs").arg(&dist).arg(tools::lighthouse(project)?);
-        browser::find_or_install(project)?.configure(&mut command, project)?;
+    ensure!(project.has(BENCH), "the workspace has no package {BENCH}");
+    let parts = if options.is_empty() { vec!["engine".into(), "page".into()] } else { options };
+    for part in parts {
+        let mut command = project.cargo(&["run", "--release"]);
+        command.args(FEATURES).arg("--").arg(&part);
+        match part.to_str() {
+            Some("engine") => crate::languages::install(project)?,
+            Some("page") => measure_site(project, &mut command)?,
+            Some("placements") => {}
+            _ => bail!("`bench` has no part {part:?}. Choose `engine`, `page` or `placements`"),
+        }
+        tools::for_compiling(project)?;
+        // Build all of its programs, because one starts the other.
+        shell::run(project.cargo(&["build", "--release"]).args(FEATURES))?;
         shell::run(&mut command)?;
     }
-    if options == ["page"] {
-        return Ok(());
-    }
-    crate::languages::install(project)?;
+    Ok(())
+}
+
+/// Builds the site, measures its loading and its frames, and tells `bench` where the site and the browser are.
+fn measure_site(project: &Project, bench: &mut Command) -> Result<()> {
+    tools::for_tests(project)?;
+    let (dist, browser) = (project.target.join("site"), browser::find_or_install(project)?);
+    site::build(project, "/lab/", &dist, site::Solutions::Included)?;
+    let mut command = project.command("node");
+    command.arg("tests/bench/page.mjs").arg(&dist).arg(tools::lighthouse(project)?);
+    browser.configure(&mut command, project)?;
+    shell::run(&mut command)?;
     wasm_page(project, &dist.join("bench"))?;
-    // Build all of its programs, because one starts the other.
-    shell::run(project.cargo(&["build", "--release"]).args(FEATURES))?;
-    let mut command = project.cargo(&["run", "--release"]);
-    command.args(FEATURES).arg("--").args(options);
-    command.env("QUORUM_SITE", dist).env("QUORUM_PUBLIC_URL", "/lab/");
-    browser::find_or_install(project)?.configure(&mut command, project)?;
-    shell::run(&mut command)
+    browser.configure(bench.env("QUORUM_SITE", dist).env("QUORUM_PUBLIC_URL", "/lab/"), project)
 }
 
 /// Compiles the benchmark to wasm and puts it into a page of its own, on the same host as the site.

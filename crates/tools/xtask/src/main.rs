@@ -56,7 +56,7 @@ cargo xtask COMMAND
   fuzz [TARGET] [--minutes N]
                             feed random files of each kind to the engine, N minutes each (default 10)
   screenshots               update the images in docs/screenshots and www/built/previews
-  bench [page | engine]     measure speed and size; `page` only measures loading and frame times, `engine` the rest
+  bench [page | engine]     measure speed and size; `page` builds the site and measures it in a browser, `engine` is native
 ";
 
 fn main() -> ExitCode {

@@ -17,8 +17,6 @@ use measure::{JUMP, MAGLEV, MODULO, PlacementStats, RING, VIRTUAL_NODES, hash, m
 const KEYS: u64 = 1_000_000;
 /// The cluster sizes to measure.
 const SIZES: [u16; 3] = [10, 100, 1_000];
-/// The target for the ring's lookups per second, in the largest cluster and on one thread.
-const RING_PER_SECOND: f64 = 18_000_000.0;
 /// How far a load can exceed the mean on the bounded ring, in percent.
 const BOUND: u16 = 10;
 /// Runs the placement benchmarks and prints the results.
@@ -79,12 +77,9 @@ fn against_theory(members: u16, all: &[PlacementStats]) -> Section {
     let (ring, jump, modulo) = (named(all, RING), named(all, JUMP), named(all, MODULO));
     let (of_ring, of_draws) = (theory::ring(members), theory::draws(members));
     let share = 1.0 / f64::from(members + 1);
-    let about = |label: &str, target, by, measured| Row {
-        label: label.to_owned(),
-        target,
+    let about = |label, target: f64, by, measured| Row {
         relation: Relation::About(by),
-        measured,
-        unit: "of the mean",
+        ..Row::at_most(label, "of the mean", target, measured)
     };
     let of_keys = |row| Row { unit: "of all keys", ..row };
     let by = theory::tolerance(members);
@@ -102,14 +97,8 @@ fn against_theory(members: u16, all: &[PlacementStats]) -> Section {
 }
 
 fn against_peers(members: u16, all: &[PlacementStats], peers: &[(&str, PlacementStats)]) -> Section {
-    let rate =
-        |label: String, target, name: &str| Row::at_least(&label, "lookups/s", target, named(all, name).per_second);
-    let mut rows = Vec::new();
-    if Some(&members) == SIZES.last() {
-        rows.push(rate("ring (target: 18 million)".to_owned(), RING_PER_SECOND, RING));
-    }
-    let compare =
-        |(name, peer): &(&str, PlacementStats)| rate(format!("{name} ({})", peer.name), peer.per_second, name);
-    rows.extend(peers.iter().map(compare));
+    let rate = |label: &str, peer, name| Row::at_least(label, "lookups/s", peer, named(all, name).per_second);
+    let mut rows = Vec::from_iter(peers.is_empty().then(|| rate(RING, None, RING)));
+    rows.extend(peers.iter().map(|(name, peer)| rate(&format!("{name} ({})", peer.name), Some(peer.per_second), name)));
     Section { title: format!("Speed, {members} members; targets: other crates in the same run"), rows }
 }
