@@ -45,7 +45,7 @@ impl<P: Protocol> World<P> {
             self.node_mut(index).status = Status::Up;
         }
         for id in starting {
-            self.take_step(&Step::Restart(id), None, trace);
+            self.take_step(&Step::Restart(id), 0, None, trace);
         }
     }
 
@@ -64,9 +64,11 @@ impl<P: Protocol> World<P> {
         trace: &mut Trace<P>,
     ) -> Result<(), Refusal> {
         trace.happened.clear();
-        self.check(action)?;
+        if !matches!(action, Action::Step(_)) {
+            self.check(action)?;
+        }
         match action {
-            Action::Step(step) => self.take_step(step, clock, trace),
+            Action::Step(step) => self.take_step(step, self.check_step(step)?, clock, trace),
             Action::CrashDuring { step, after, keep } => return self.crash_during(step, *after, *keep, clock, trace),
             Action::Drop { from, to, message } => self.lose(*from, *to, message, trace),
             Action::Duplicate { from, to, message } => self.duplicate(*from, *to, message, trace),
@@ -118,14 +120,11 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Runs a step and performs all its effects.
-    fn take_step(&mut self, step: &Step<P>, clock: Option<Clock<'_, P>>, trace: &mut Trace<P>) {
+    /// Runs a step and performs all its effects. `at` is from [`World::check_step`].
+    fn take_step(&mut self, step: &Step<P>, at: usize, clock: Option<Clock<'_, P>>, trace: &mut Trace<P>) {
         let mut effects = core::mem::take(&mut trace.effects);
-        self.run_handler(step, clock, &mut effects, trace);
-        let node = step.node();
-        for effect in effects.drain(..) {
-            self.perform(node, effect, trace);
-        }
+        self.run_handler(step, at, clock, &mut effects, trace);
+        self.perform(step.node(), &mut effects, trace);
         trace.effects = effects;
     }
 
@@ -152,7 +151,7 @@ impl<P: Protocol> World<P> {
         };
         let link_before = link_read.map(|(from, to)| (from, to, self.network.pointer(from, to).clone()));
         let mut effects = core::mem::take(&mut trace.effects);
-        self.run_handler(step, clock, &mut effects, trace);
+        self.run_handler(step, self.check_step(step)?, clock, &mut effects, trace);
         let unforced = crash_points(node_before.unforced_writes(), &effects).nth(after);
         if unforced.is_none_or(|unforced| keep > unforced) {
             self.nodes[index] = node_before;
@@ -170,9 +169,7 @@ impl<P: Protocol> World<P> {
                 self.node_mut(index).drive.write(write, *forced);
             }
         }
-        for effect in effects.drain(..) {
-            self.perform(node, effect, trace);
-        }
+        self.perform(node, &mut effects, trace);
         trace.effects = effects;
         self.crash(node, keep, false, trace);
         Ok(())
@@ -231,6 +228,7 @@ impl<P: Protocol> World<P> {
     fn run_handler(
         &mut self,
         step: &Step<P>,
+        at: usize,
         clock: Option<Clock<'_, P>>,
         effects: &mut Vec<Effect<P>>,
         trace: &mut Trace<P>,
@@ -239,14 +237,12 @@ impl<P: Protocol> World<P> {
         let index = self.index(id);
         let input = match step {
             Step::Deliver { from, to, message } => {
-                let link = self.link_mut(*from, *to);
-                let at = link.find(message).expect("checked by check()");
+                trace.record(|| TraceEvent::Delivered { from: *from, to: *to, message: message.clone() });
                 // Pass on the message itself, so that only the trace needs a copy.
-                let Packet::Message(arrived) = link.flights.remove(at).packet else {
+                let Packet::Message(message) = self.link_mut(*from, *to).flights.remove(at).packet else {
                     unreachable!("find() finds messages")
                 };
-                trace.record(|| TraceEvent::Delivered { from: *from, to: *to, message: arrived.clone() });
-                Some(Input::Message { from: *from, message: arrived })
+                Some(Input::Message { from: *from, message })
             }
             Step::Disconnect { from, to } => {
                 self.link_mut(*from, *to).flights.remove(0);
@@ -254,9 +250,7 @@ impl<P: Protocol> World<P> {
                 Some(Input::Disconnected(*from))
             }
             Step::Fire { node, timer } => {
-                let timers = &mut self.node_mut(index).timers;
-                let at = timers.binary_search_by(|(other, _)| other.cmp(timer)).expect("checked by check()");
-                timers.remove(at);
+                self.node_mut(index).timers.remove(at);
                 trace.happened.push(TraceEvent::Fired { node: *node, timer: timer.clone() });
                 Some(Input::Timer(timer.clone()))
             }
@@ -273,35 +267,36 @@ impl<P: Protocol> World<P> {
         Arc::make_mut(&mut self.nodes[index]).handle(&self.cluster, id, input, clock, effects, None);
     }
 
-    fn perform(&mut self, node: NodeId, effect: Effect<P>, trace: &mut Trace<P>) {
-        match effect {
-            Effect::Send { to, message } => self.send(node, to, message, trace),
-            // Already on the drive, because handlers can read back what they wrote.
-            Effect::Write { write, forced } => trace.record(|| TraceEvent::Wrote { node, write, forced }),
-            Effect::SetTimer { timer, after } => {
-                let index = self.index(node);
-                let countdown = (self.timing != Timing::Asynchronous).then(|| Countdown::new(&after));
-                match self.nodes[index].timers.binary_search_by(|(other, _)| other.cmp(&timer)) {
-                    Ok(_) if countdown.is_none() => {}
-                    Ok(at) => self.node_mut(index).timers[at].1 = countdown,
-                    Err(at) => self.node_mut(index).timers.insert(at, (timer.clone(), countdown)),
+    fn perform(&mut self, node: NodeId, effects: &mut Vec<Effect<P>>, trace: &mut Trace<P>) {
+        let index = self.index(node);
+        for effect in effects.drain(..) {
+            match effect {
+                Effect::Send { to, message } => self.send(node, to, message, trace),
+                // Already on the drive, because handlers can read back what they wrote.
+                Effect::Write { write, forced } => trace.record(|| TraceEvent::Wrote { node, write, forced }),
+                Effect::SetTimer { timer, after } => {
+                    let countdown = (self.timing != Timing::Asynchronous).then(|| Countdown::new(&after));
+                    match self.nodes[index].timers.binary_search_by(|(other, _)| other.cmp(&timer)) {
+                        Ok(_) if countdown.is_none() => {}
+                        Ok(at) => self.node_mut(index).timers[at].1 = countdown,
+                        Err(at) => self.node_mut(index).timers.insert(at, (timer.clone(), countdown)),
+                    }
+                    trace.record(|| TraceEvent::Armed { node, timer, after });
                 }
-                trace.record(|| TraceEvent::Armed { node, timer, after });
-            }
-            Effect::CancelTimer(timer) => {
-                let index = self.index(node);
-                let timers = &mut self.node_mut(index).timers;
-                if let Ok(at) = timers.binary_search_by(|(other, _)| other.cmp(&timer)) {
-                    timers.remove(at);
-                    trace.happened.push(TraceEvent::Disarmed { node, timer });
+                Effect::CancelTimer(timer) => {
+                    let timers = &mut self.node_mut(index).timers;
+                    if let Ok(at) = timers.binary_search_by(|(other, _)| other.cmp(&timer)) {
+                        timers.remove(at);
+                        trace.happened.push(TraceEvent::Disarmed { node, timer });
+                    }
                 }
+                Effect::Close(peer) => self.close(node, peer, trace),
+                Effect::Reply(reply) => {
+                    assert!(node.is_client(), "{node} is no client: replies leave at clients only");
+                    trace.happened.push(TraceEvent::Replied { client: node, reply });
+                }
+                Effect::Note(note) => trace.record(|| TraceEvent::Noted { node, note }),
             }
-            Effect::Close(peer) => self.close(node, peer, trace),
-            Effect::Reply(reply) => {
-                assert!(node.is_client(), "{node} is no client: replies leave at clients only");
-                trace.happened.push(TraceEvent::Replied { client: node, reply });
-            }
-            Effect::Note(note) => trace.record(|| TraceEvent::Noted { node, note }),
         }
     }
 

@@ -30,7 +30,7 @@ impl<P: Protocol> World<P> {
             actions.push(Action::Tick);
         }
         let (cuts, heals) = (wanted(ActionKind::Cut), wanted(ActionKind::Heal));
-        for (from, to, link) in self.network.iter().filter(|(from, to, _)| from != to) {
+        for (from, to, link) in self.network.iter().filter(|(from, to, link)| (cuts || link.cut) && from != to) {
             let (from, to) = (self.members().at(from), self.members().at(to));
             match link.cut {
                 false if cuts => actions.push(Action::Cut { from, to }),
@@ -125,7 +125,7 @@ impl<P: Protocol> World<P> {
     /// Checks an action without running a handler. Only a crash within a step can still be refused later.
     pub(crate) fn check(&self, action: &Action<P>) -> Result<(), Refusal> {
         match action {
-            Action::Step(step) => self.check_step(step),
+            Action::Step(step) => self.check_step(step).map(drop),
             Action::CrashDuring { step, .. } => self.check_step(step).and(Self::check_can_crash(step.node())),
             Action::Drop { from, to, message } => {
                 let link = self.check_link(*from, *to)?;
@@ -166,7 +166,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    pub(crate) fn check_step(&self, step: &Step<P>) -> Result<(), Refusal> {
+    /// Returns the position of the step's message on its link, or of its timer at its node. For other steps, it's 0.
+    pub(crate) fn check_step(&self, step: &Step<P>) -> Result<usize, Refusal> {
         match step {
             Step::Deliver { from, to, message } => {
                 let link = self.check_open(*from, *to)?;
@@ -174,14 +175,14 @@ impl<P: Protocol> World<P> {
                 if at > 0 && self.channel(*from, *to) == Channel::Fifo {
                     return Err(Refusal::NotAtHead { from: *from, to: *to });
                 }
-                Ok(())
+                Ok(at)
             }
             // Not `check_open`: over a cut link, the node notices the loss by a timeout.
             Step::Disconnect { from, to } => {
                 let link = self.check_link(*from, *to)?;
                 self.check_up(*to)?;
                 match link.flights.first() {
-                    Some(flight) if flight.packet == Packet::Closed => Ok(()),
+                    Some(flight) if flight.packet == Packet::Closed => Ok(0),
                     Some(_) => Err(Refusal::NotAtHead { from: *from, to: *to }),
                     None => Err(Refusal::NotInFlight { from: *from, to: *to }),
                 }
@@ -189,30 +190,31 @@ impl<P: Protocol> World<P> {
             Step::Fire { node, timer } => {
                 self.check_up(*node)?;
                 let timers = &self.nodes[self.index(*node)].timers;
-                let (_, countdown) = timers.iter().find(|(other, _)| other == timer).ok_or(Refusal::NotArmed(*node))?;
-                match countdown {
-                    Some(countdown) if !countdown.can_fire() => Err(Refusal::TooEarly(*node)),
-                    _ => Ok(()),
+                let at = timers.iter().position(|(other, _)| other == timer).ok_or(Refusal::NotArmed(*node))?;
+                if timers[at].1.as_ref().is_none_or(Countdown::can_fire) {
+                    Ok(at)
+                } else {
+                    Err(Refusal::TooEarly(*node))
                 }
             }
             Step::Invoke { client, .. } => {
                 self.check_up(*client)?;
-                if client.is_client() { Ok(()) } else { Err(Refusal::NotAClient(*client)) }
+                if client.is_client() { Ok(0) } else { Err(Refusal::NotAClient(*client)) }
             }
             Step::Restart(node) => match self.status(*node)? {
-                Status::Down => Ok(()),
+                Status::Down => Ok(0),
                 _ => Err(Refusal::NotDown(*node)),
             },
         }
     }
 
     fn status(&self, id: NodeId) -> Result<Status, Refusal> {
-        self.check_member(id)?;
-        Ok(self.nodes[self.index(id)].status)
+        Ok(self.nodes[self.check_member(id)?].status)
     }
 
-    fn check_member(&self, id: NodeId) -> Result<(), Refusal> {
-        self.members().index(id).map(|_| ()).ok_or(Refusal::NoSuchNode(id))
+    /// Returns a member's index.
+    fn check_member(&self, id: NodeId) -> Result<usize, Refusal> {
+        self.members().index(id).ok_or(Refusal::NoSuchNode(id))
     }
 
     fn check_can_crash(id: NodeId) -> Result<(), Refusal> {
@@ -235,12 +237,8 @@ impl<P: Protocol> World<P> {
     }
 
     fn check_link(&self, from: NodeId, to: NodeId) -> Result<&Link<P::Message>, Refusal> {
-        self.check_member(from)?;
-        self.check_member(to)?;
-        if from == to {
-            return Err(Refusal::SameNode(from));
-        }
-        Ok(self.network.link(self.index(from), self.index(to)))
+        let link = self.network.link(self.check_member(from)?, self.check_member(to)?);
+        if from == to { Err(Refusal::SameNode(from)) } else { Ok(link) }
     }
 
     /// Returns the link if a message can arrive over it.
@@ -268,9 +266,8 @@ impl<P: Protocol> World<P> {
     }
 
     fn check_slip(&self, id: NodeId, slip: ClockSlip) -> Result<(), Refusal> {
-        self.check_member(id)?;
+        let node = &self.nodes[self.check_member(id)?];
         let Some(drift) = self.bounds().drift else { return Err(Refusal::NoTime) };
-        let node = &self.nodes[self.index(id)];
         if node.ticks_since_slip < drift {
             return Err(Refusal::SlippedRecently(id));
         }

@@ -316,10 +316,9 @@ impl<P: Protocol> Host<P> for NodeHost<'_, P> {
     }
 
     fn push(&mut self, effect: Effect<P>) {
-        if let Effect::Write { write, forced } = &effect {
+        if let Effect::Write { write, forced } = self.out.push_mut(effect) {
             self.drive.write(write, *forced);
         }
-        self.out.push(effect);
     }
 
     fn mark(&mut self, rule: Option<&'static str>, location: &'static core::panic::Location<'static>) {
