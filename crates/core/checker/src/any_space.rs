@@ -3,7 +3,7 @@
 use core::{any::Any, fmt};
 use std::sync::Arc;
 
-use quorum_kernel::{Action, ActionKind, Budget, Members, Renaming};
+use quorum_kernel::{Action, ActionKind, Budget, Members, NodeId, Renaming};
 use quorum_sim::Erased;
 
 use crate::Limit;
@@ -52,9 +52,16 @@ pub trait Cursor: Send + Sync {
     fn kind(&self, ordinal: usize) -> ActionKind;
     /// Takes an action. Returns the first `Always` property that's false afterwards.
     fn take(&mut self, ordinal: usize) -> Option<usize>;
-    /// The places that may have changed since the state was loaded, each with its part's digest.
+    /// If an action runs a handler: the action's digest, its node, and the sender of its message, or else the node again.
+    fn step(&self, ordinal: usize) -> Option<(u64, NodeId, NodeId)>;
+    /// Keeps the last action's events in a slot.
+    fn keep_events(&mut self, slot: usize);
+    /// Like [`Cursor::take`], for an action that's known to produce these parts, and the events in this slot.
+    fn repeat(&mut self, ordinal: usize, parts: &mut Vec<(usize, Part)>, slot: usize) -> Option<usize>;
+    /// The places that may have changed since the state was loaded, each with its part's digest. Leaves out the parts that
+    /// [`Cursor::repeat`] was given. Call it once after each action.
     fn touched(&mut self) -> &[(usize, u64)];
-    /// Restores the places that [`Cursor::touched`] returned, and the budget.
+    /// Restores the places of [`Cursor::repeat`] and [`Cursor::touched`], and the budget.
     fn undo(&mut self);
     /// The first `Always` property that's false.
     fn broken(&self) -> Option<usize>;

@@ -6,7 +6,7 @@
 use std::{
     collections::VecDeque,
     sync::{
-        Arc,
+        Arc, Mutex,
         atomic::{AtomicUsize, Ordering},
     },
 };
@@ -17,10 +17,10 @@ use crate::{
     state_expander::StateExpander,
     store::{RowChange, Store},
     table::Table,
-    threads::{self, Job},
+    threads::Threads,
 };
 
-/// How many states are expanded before the results are merged. It's large enough that starting threads costs next to
+/// How many states are expanded before the results are merged. It's large enough that waking threads costs next to
 /// nothing. A browser has one thread, and has to be able to pause between two blocks.
 const BLOCK: usize = if cfg!(target_arch = "wasm32") { 1_024 } else { 4_096 };
 /// How many rows a thread takes at a time. Some rows take far longer than others, so fixed shares would leave threads idle.
@@ -46,7 +46,9 @@ pub struct Levels {
     met: u64,
     /// The violation at the start, if any.
     broken_at_start: Option<Found>,
-    workers: Vec<Worker>,
+    threads: Threads,
+    /// By the numbers of their threads. Each thread creates its own.
+    workers: Vec<Mutex<Option<Worker>>>,
 }
 
 /// How each state was found: the number of the state before it, and the index of the action taken there. States are in
@@ -72,7 +74,7 @@ struct Worker {
 }
 
 /// A transition from a state: the index of its row in the block, and the index of the action.
-type Transition = (usize, u16);
+type Transition = (u16, u16);
 
 /// A state that was found while expanding another one.
 #[derive(Debug)]
@@ -80,7 +82,7 @@ struct NewState {
     transition: Transition,
     fingerprint: u64,
     /// How many parts changed: this state's share of [`Worker::changes`].
-    changes: usize,
+    changes: u32,
     left: [u32; 2],
     /// As in [`Levels::met`].
     met: u64,
@@ -90,10 +92,10 @@ impl Levels {
     /// Creates a search. The start counts as its first state.
     pub fn new(space: Arc<dyn AnySpace>, limits: Limits) -> Self {
         let store = Store::new(space);
-        let mut worker = Worker::new(&store);
+        let mut worker = Worker::new(&store, true);
         let start = check_start(&mut *worker.expander.cursor);
         let mut seen = Table::default();
-        seen.insert(worker.expander.fingerprint());
+        seen.insert(worker.expander.fingerprint(&store));
         Self {
             limits,
             seen,
@@ -104,43 +106,45 @@ impl Levels {
             depth: 0,
             met: *start.as_ref().unwrap_or(&0),
             broken_at_start: start.err(),
-            workers: vec![worker],
+            threads: Threads::default(),
+            workers: vec![Mutex::new(Some(worker))],
             store,
         }
     }
 
     /// Looks for new states behind each row of a block, with several threads if that's worth it.
     fn expand(&mut self, block: &[u32], rows: usize, threads: usize) {
-        let threads = threads.clamp(1, rows.div_ceil(CHUNK));
-        while self.workers.len() < threads {
-            self.workers.push(Worker::new(&self.store));
-            self.workers.iter_mut().for_each(|worker| worker.expander.share());
-        }
-        let (store, seen, next_row) = (&self.store, &self.seen, &AtomicUsize::new(0));
-        let job = |worker| Box::new(move || Worker::expand(worker, store, seen, block, next_row)) as Job<'_>;
-        threads::run_all(self.workers[..threads].iter_mut().map(job).collect());
+        let threads = if rows > CHUNK { threads.min(BLOCK / CHUNK) } else { 1 };
+        self.workers.resize_with(self.workers.len().max(threads + 1), Mutex::default);
+        let next_row = AtomicUsize::new(0);
+        self.threads.run(threads, |thread| {
+            let mut worker = self.workers[thread].lock().expect("a panic ends the search");
+            let worker = worker.get_or_insert_with(|| Worker::new(&self.store, false));
+            worker.expand(&self.store, &self.seen, block, &next_row);
+        });
     }
 
     /// Merges what the workers found, in the order of the block.
     fn merge(&mut self, block: &[u32]) -> Option<End> {
         let width = self.store.width();
         loop {
-            let next = self.workers.iter_mut().filter_map(|worker| Some((worker.next_transition()?, worker)));
+            let workers = self.workers.iter_mut().filter_map(|worker| worker.get_mut().ok()?.as_mut());
+            let next = workers.filter_map(|worker| Some((worker.next_transition()?, worker)));
             let Some(((at, ordinal), worker)) = next.min_by_key(|(transition, _)| *transition) else { break };
-            let from = self.first_state + u32::try_from(at).expect("limited");
+            let from = self.first_state + u32::from(at);
             let Some(new_state) = worker.found.pop_front() else {
                 let (_, property) = worker.broken.expect("nothing else is left");
                 let ordinals = self.trail.actions_to(from).chain([ordinal]).collect();
                 return Some(End::Broken(Found { property, ordinals, is_shortest: true }));
             };
-            let changes = worker.changes.drain(..new_state.changes);
+            let changes = worker.changes.drain(..new_state.changes as usize);
             if !self.seen.insert(new_state.fingerprint) {
                 continue;
             }
             if self.trail.from.len() + 1 >= self.limits.states as usize {
                 return Some(End::Limit(Limit::States));
             }
-            let before = &block[at * width..(at + 1) * width];
+            let before = &block[usize::from(at) * width..][..width];
             self.store.append(last_block(&mut self.next, width), before, changes, new_state.left);
             self.trail.push(from, ordinal);
             self.met |= new_state.met;
@@ -181,8 +185,8 @@ impl Trail {
 }
 
 impl Worker {
-    fn new(store: &Store) -> Self {
-        let expander = StateExpander::new(store);
+    fn new(store: &Store, is_alone: bool) -> Self {
+        let expander = StateExpander::new(store, is_alone);
         // Fill each place with a number that can't belong there.
         let recent = (1..=RECENT as u64).collect();
         Self { expander, recent, found: VecDeque::new(), changes: VecDeque::new(), broken: None }
@@ -190,12 +194,15 @@ impl Worker {
 
     /// Looks for new states behind the rows of a block that no other thread has taken.
     fn expand(&mut self, store: &Store, seen: &Table, block: &[u32], next_row: &AtomicUsize) {
+        // They're empty, but would otherwise go round through all of their memory.
+        self.found.clear();
+        self.changes.clear();
         let (width, rows) = (store.width(), block.len() / store.width());
         let firsts = core::iter::repeat_with(|| next_row.fetch_add(CHUNK, Ordering::Relaxed));
         for at in firsts.take_while(|first| *first < rows).flat_map(|first| first..rows.min(first + CHUNK)) {
             self.expander.load(store, &block[at * width..(at + 1) * width]);
             for ordinal in 0..self.expander.action_count() {
-                let transition = (at, short_ordinal(ordinal));
+                let transition = (u16::try_from(at).expect("a block is small"), short_ordinal(ordinal));
                 if let Err(property) = self.try_action(store, seen, transition) {
                     self.broken = Some((transition, property));
                     return;
@@ -214,7 +221,7 @@ impl Worker {
         *recent = fingerprint;
         let (met, left) = (self.expander.check_new(store)?, self.expander.left);
         let changes = self.expander.row_changes(store);
-        self.found.push_back(NewState { transition, fingerprint, changes: changes.len(), left, met });
+        self.found.push_back(NewState { transition, fingerprint, changes: changes.len() as u32, left, met });
         self.changes.extend(changes);
         Ok(())
     }

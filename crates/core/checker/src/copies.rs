@@ -1,7 +1,8 @@
 //! A thread's own copies of the parts that it used last.
 //!
 //! Each action clones and drops pointers to parts. If two threads do that with the same part, its reference count moves
-//! between their caches all the time, and they're no faster than one.
+//! between their caches all the time, and they're no faster than one. A copy still shares the values inside it, such as a log's
+//! entries, so a thread replaces it whenever one of its own actions produces the same part.
 
 use crate::{any_space::Part, store::Store};
 
@@ -16,6 +17,13 @@ impl Copies {
     /// A thread that's alone needs no copies, and uses the originals.
     pub fn new(is_alone: bool) -> Self {
         Self(vec![None; if is_alone { 0 } else { SLOTS }])
+    }
+
+    /// Keeps a part that this thread has produced as its copy.
+    pub fn keep(&mut self, number: u32, part: impl FnOnce() -> Part) {
+        if let Some(slot) = self.0.get_mut(number as usize % SLOTS) {
+            *slot = Some((number, part()));
+        }
     }
 
     /// Returns this thread's copy of the part with a number, which belongs at this place.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use quorum_kernel::{
-    Action, ActionKind, Budget, Channel, Members, Protocol, Renaming, Shared, Spec, Trace,
+    Action, ActionKind, Budget, Channel, Members, NodeId, Protocol, Renaming, Shared, Spec, Step, Trace, TraceEvent,
     parts::{LinkPart, NodePart},
 };
 use quorum_sim::erase_action;
@@ -12,6 +12,7 @@ use crate::{
     Space, State, Violation,
     any_space::{AnySpace, Cursor, ErasedViolation, Found, Part, PartKind},
     fair::FairSchedule,
+    known_steps::SLOTS,
     parts::digest,
 };
 
@@ -71,6 +72,7 @@ impl<P: Spec> AnySpace for Space<P> {
             touched: Vec::new(),
             actions: Vec::new(),
             trace: Trace::default(),
+            events: Vec::new(),
             fair: FairSchedule::default(),
             space: self,
         })
@@ -135,7 +137,7 @@ impl<P: Spec> AnySpace for Space<P> {
     }
 }
 
-type ChannelOf<'a> = &'a dyn Fn(quorum_kernel::NodeId, quorum_kernel::NodeId) -> Channel;
+type ChannelOf<'a> = &'a dyn Fn(NodeId, NodeId) -> Channel;
 
 fn kinds(members: Members, channel: ChannelOf<'_>, ghosts: usize) -> Vec<PartKind> {
     let link = |(from, to)| match from != to && channel(from, to) == Channel::Fifo {
@@ -154,10 +156,13 @@ struct SpaceCursor<P: Spec> {
     touched: Vec<(usize, u64)>,
     actions: Vec<Action<P>>,
     trace: Trace<P>,
+    /// The events of known steps, by their slots.
+    events: Vec<Vec<TraceEvent<P>>>,
     fair: FairSchedule,
 }
 
 /// An index among a state's nodes, links or ghosts.
+#[derive(Clone, Copy)]
 enum Place {
     Node(usize),
     Link(usize),
@@ -171,6 +176,15 @@ impl<P: Spec> SpaceCursor<P> {
             None => Place::Node(place),
             Some(link) if link < links => Place::Link(link),
             Some(rest) => Place::Ghost(rest - links),
+        }
+    }
+
+    fn put(state: &mut State<P>, place: Place, part: Part) {
+        let (nodes, links) = state.world.parts_mut();
+        match place {
+            Place::Node(at) => nodes[at] = into(part),
+            Place::Link(at) => links[at] = into(part),
+            Place::Ghost(at) => state.ghosts[at] = Shared::from(into(part)),
         }
     }
 
@@ -200,12 +214,7 @@ impl<P: Spec> Cursor for SpaceCursor<P> {
     fn load(&mut self, parts: &mut Vec<(usize, Part)>, left: Budget) {
         while let Some((place, part)) = parts.pop() {
             let place = self.place(place);
-            let (nodes, links) = self.loaded.world.parts_mut();
-            match place {
-                Place::Node(at) => nodes[at] = into(part),
-                Place::Link(at) => links[at] = into(part),
-                Place::Ghost(at) => self.loaded.ghosts[at] = Shared::from(into(part)),
-            }
+            Self::put(&mut self.loaded, place, part);
             self.restore(place);
         }
         (self.loaded.left, self.state.left) = (left, left);
@@ -226,23 +235,47 @@ impl<P: Spec> Cursor for SpaceCursor<P> {
         Some(self.space.index_of(broken))
     }
 
+    fn step(&self, ordinal: usize) -> Option<(u64, NodeId, NodeId)> {
+        let action = &self.actions[ordinal];
+        let (Action::Step(step) | Action::CrashDuring { step, .. }) = action else { return None };
+        Some((digest(action), step.node(), if let Step::Deliver { from, .. } = step { *from } else { step.node() }))
+    }
+
+    fn keep_events(&mut self, slot: usize) {
+        self.events.resize_with(SLOTS, Vec::new);
+        self.events[slot] = self.trace.happened.split_off(0);
+    }
+
+    fn repeat(&mut self, ordinal: usize, parts: &mut Vec<(usize, Part)>, slot: usize) -> Option<usize> {
+        self.space.leave(&mut self.state);
+        while let Some((at, part)) = parts.pop() {
+            let place = self.place(at);
+            Self::put(&mut self.state, place, part);
+            self.touched.push((at, 0));
+        }
+        let broken = self.space.observe(&mut self.state, &self.actions[ordinal], &self.events[slot])?;
+        Some(self.space.index_of(broken))
+    }
+
     fn touched(&mut self) -> &[(usize, u64)] {
-        let (state, loaded, mut place) = (&self.state, &self.loaded, 0);
-        self.touched.clear();
+        let (State { world, ghosts, .. }, loaded, repeated) = (&self.state, &self.loaded, self.touched.len());
+        let mut place = if repeated == 0 { 0 } else { world.node_parts().len() + world.link_parts().len() };
         let mut visit = |digest: Option<u64>| {
             self.touched.extend(digest.map(|digest| (place, digest)));
             place += 1;
         };
-        for (node, old) in state.world.node_parts().iter().zip(loaded.world.node_parts()) {
-            visit((!Arc::ptr_eq(node, old)).then(|| digest(&**node)));
+        if repeated == 0 {
+            for (node, old) in world.node_parts().iter().zip(loaded.world.node_parts()) {
+                visit((!Arc::ptr_eq(node, old)).then(|| digest(&**node)));
+            }
+            for (link, old) in world.link_parts().iter().zip(loaded.world.link_parts()) {
+                visit((!Arc::ptr_eq(link, old)).then(|| digest(&**link)));
+            }
         }
-        for (link, old) in state.world.link_parts().iter().zip(loaded.world.link_parts()) {
-            visit((!Arc::ptr_eq(link, old)).then(|| digest(&**link)));
-        }
-        for (ghost, old) in state.ghosts.iter().zip(&loaded.ghosts) {
+        for (ghost, old) in ghosts.iter().zip(&loaded.ghosts) {
             visit((!Arc::ptr_eq(ghost.pointer(), old.pointer())).then(|| digest(&**ghost)));
         }
-        &self.touched
+        &self.touched[repeated..]
     }
 
     fn undo(&mut self) {

@@ -37,9 +37,9 @@ impl Paths {
     /// Creates a search. The start counts as its first state.
     pub fn new(space: Arc<dyn AnySpace>, limits: Limits) -> Self {
         let store = Store::new(space);
-        let mut expander = StateExpander::new(&store);
+        let mut expander = StateExpander::new(&store, true);
         let mut seen = Table::default();
-        seen.insert(expander.fingerprint());
+        seen.insert(expander.fingerprint(&store));
         let start = check_start(&mut *expander.cursor);
         Self {
             limits,

@@ -21,6 +21,7 @@ mod copies;
 mod cursor;
 mod depth_first;
 mod fair;
+mod known_steps;
 pub mod linear;
 mod outcome;
 mod parts;

@@ -1,27 +1,28 @@
 //! Interns the parts that many states share: each part is stored once and has a number.
 
-use core::hash::{BuildHasher, Hash};
+use core::hash::{Hash, Hasher};
+
+use hashbrown::HashTable;
+use rapidhash::inner::RapidHasher;
 
 /// Returns a part's digest. Digests are fast to compute and are only compared within one search, so don't store them.
 pub fn digest(part: &impl Hash) -> u64 {
-    foldhash::quality::FixedState::with_seed(0).hash_one(part)
+    // With a final mix, without a buffer for small numbers, and with compact code. The buffer costs more than it saves
+    // for values with many enums.
+    let mut hasher = RapidHasher::<true, false, true>::default_const();
+    part.hash(&mut hasher);
+    hasher.finish()
 }
 
 /// Returns what a part adds to the fingerprint of a state, given the part's digest and its place in the state's row. A
 /// fingerprint is the sum over all places, so a search only has to add the difference when a part changes.
 pub fn summand(digest: u64, place: usize) -> u64 {
-    // Two rounds of a finalizer (Stafford's mix 13). Without them, sums of similar digests could cancel out.
+    // A finalizer (Stafford's mix 13). Without it, sums of similar digests could cancel out.
     let mut x = digest ^ (place as u64 + 1).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    for _ in 0..2 {
-        x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        x = (x ^ (x >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        x ^= x >> 31;
-    }
-    x
+    x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    x = (x ^ (x >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    x ^ (x >> 31)
 }
-
-/// Marks an empty slot in [`Parts::slots`].
-const EMPTY: u32 = u32::MAX;
 
 /// Parts with their numbers.
 #[derive(Debug)]
@@ -30,14 +31,14 @@ pub struct Parts<T> {
     /// The digests of all parts. Each part has `views` digests: first its own, then one for each way to rename nodes.
     digests: Vec<u64>,
     views: usize,
-    /// A hash table with open addressing, from a part's first digest to its number.
-    slots: Vec<u32>,
+    /// The parts' numbers, by their first digests.
+    numbers: HashTable<u32>,
 }
 
 impl<T> Parts<T> {
     /// Creates an empty collection whose parts have `views` digests each.
     pub fn new(views: usize) -> Self {
-        Self { parts: Vec::new(), digests: Vec::new(), views, slots: vec![EMPTY; 64] }
+        Self { parts: Vec::new(), digests: Vec::new(), views, numbers: HashTable::new() }
     }
 
     pub fn get(&self, number: u32) -> &T {
@@ -49,26 +50,13 @@ impl<T> Parts<T> {
         &self.digests[number as usize * self.views..][..self.views]
     }
 
-    /// Returns the slot of the part with this digest, or the empty slot where it belongs.
-    fn slot(&self, digest: u64) -> usize {
-        let mask = self.slots.len() - 1;
-        let mut at = digest as usize & mask;
-        while self.slots[at] != EMPTY && self.digests(self.slots[at])[0] != digest {
-            at = (at + 1) & mask;
-        }
-        at
-    }
-
     /// Returns a part's number, or `None` if the part is new. `digest` has to be the part's own digest.
     ///
     /// # Panics
     /// If another part has the same digest. With a million parts, that happens once in thirty million searches, and
     /// continuing would give wrong results.
     pub fn find(&self, digest: u64, is_equal: impl FnOnce(&T) -> bool) -> Option<u32> {
-        let number = self.slots[self.slot(digest)];
-        if number == EMPTY {
-            return None;
-        }
+        let number = *self.numbers.find(digest, |number| self.digests(*number)[0] == digest)?;
         assert!(is_equal(self.get(number)), "two parts have the digest {digest:016x}");
         Some(number)
     }
@@ -79,15 +67,7 @@ impl<T> Parts<T> {
             u32::try_from(self.parts.len()).expect("fewer parts than states, and these are counted in 32 bits");
         self.parts.push(part);
         self.digests.extend_from_slice(digests);
-        if self.parts.len() * 2 > self.slots.len() {
-            self.slots = vec![EMPTY; self.slots.len() * 2];
-            for number in 0..number {
-                let at = self.slot(self.digests(number)[0]);
-                self.slots[at] = number;
-            }
-        }
-        let at = self.slot(digests[0]);
-        self.slots[at] = number;
+        self.numbers.insert_unique(digests[0], number, |number| self.digests[*number as usize * self.views]);
         number
     }
 }

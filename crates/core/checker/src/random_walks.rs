@@ -1,14 +1,17 @@
 //! Random walks, for spaces that are too large to search. Each walk depends only on the seed and its own number, so
 //! neither threads nor slices change the result. The first violation is shortened and returned.
 
-use std::sync::Arc;
+use std::sync::{
+    Arc, Mutex,
+    atomic::{AtomicU32, Ordering},
+};
 
 use quorum_kernel::{ActionKind, Budget, digest};
 
 use crate::{
     Limit, Limits,
     any_space::{AnySearch, AnySpace, End, Found, check_start, short_ordinal},
-    threads::{self, Job},
+    threads::Threads,
 };
 
 /// How many of four actions are drawn from those that cost no budget, if there are any. There are many kinds of faults
@@ -28,10 +31,11 @@ pub struct Walks {
     deepest: u32,
     met: u64,
     broken_at_start: Option<Found>,
+    threads: Threads,
 }
 
 /// The result of one random walk.
-#[derive(Clone, Default)]
+#[derive(Default)]
 struct WalkResult {
     /// Its actions.
     ordinals: Vec<u16>,
@@ -43,7 +47,8 @@ impl Walks {
     pub fn new(space: Arc<dyn AnySpace>, limits: Limits, walks: u32, seed: u64) -> Self {
         let start = check_start(&mut *space.clone().cursor());
         let met = *start.as_ref().unwrap_or(&0);
-        Self { limits, walks, seed, ended: 0, states: 1, deepest: 0, met, broken_at_start: start.err(), space }
+        let (broken_at_start, threads) = (start.err(), Threads::default());
+        Self { limits, walks, seed, ended: 0, states: 1, deepest: 0, met, broken_at_start, threads, space }
     }
 
     fn walk(&self, number: u32) -> WalkResult {
@@ -62,20 +67,14 @@ impl Walks {
     }
 
     /// Does the next `count` walks, and returns their results in order.
-    fn walk_all(&self, count: u32, threads: usize) -> Vec<WalkResult> {
-        let mut results = vec![WalkResult::default(); count as usize];
-        let (mut jobs, mut first): (Vec<Job<'_>>, _) = (Vec::new(), self.ended);
-        for part in results.chunks_mut((count as usize).div_ceil(threads.max(1))) {
-            let numbers = first..;
-            first += u32::try_from(part.len()).expect("at most `count`");
-            jobs.push(Box::new(move || {
-                for (result, number) in part.iter_mut().zip(numbers) {
-                    *result = self.walk(number);
-                }
-            }));
-        }
-        threads::run_all(jobs);
-        results
+    fn walk_all(&self, count: u32, threads: usize) -> impl Iterator<Item = WalkResult> + use<> {
+        let (results, next): (Vec<_>, _) = ((0..count).map(|_| Mutex::default()).collect(), AtomicU32::new(0));
+        self.threads.run(threads, |_| {
+            for at in core::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed)).take_while(|at| *at < count) {
+                *results[at as usize].lock().expect("a panic ends the search") = self.walk(self.ended + at);
+            }
+        });
+        results.into_iter().flat_map(Mutex::into_inner)
     }
 }
 
@@ -106,7 +105,7 @@ impl AnySearch for Walks {
             if self.ended == self.walks {
                 return Some(End::Limit(Limit::Walks));
             }
-            // Several walks for each thread, because starting a thread takes time.
+            // Several walks for each thread, because waking a thread takes time.
             let batch = u32::try_from(threads.max(1) * 16).unwrap_or(u32::MAX).min(self.walks - self.ended);
             for WalkResult { ordinals, met, broken } in self.walk_all(batch, threads) {
                 let steps = u32::try_from(ordinals.len()).expect("at most the limit");

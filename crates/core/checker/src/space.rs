@@ -1,7 +1,7 @@
 //! Defines a search: where it starts, what can happen next, and which properties are checked.
 
 use quorum_kernel::{
-    Action, Budget, Fault, Mode, Monitor, NodeId, Property, Renaming, Shared, Spec, Step, Trace, World,
+    Action, Budget, Fault, Mode, Monitor, NodeId, Property, Renaming, Shared, Spec, Step, Trace, TraceEvent, World,
 };
 
 use crate::{
@@ -221,18 +221,33 @@ impl<P: Spec> Space<P> {
     /// # Panics
     /// If the action isn't one of [`Space::actions`].
     pub fn take(&self, state: &mut State<P>, action: &Action<P>, trace: &mut Trace<P>) -> Option<&'static Property<P>> {
+        self.leave(state);
+        if let Err(refusal) = state.world.apply(action, trace) {
+            panic!("{:?} was offered and refused: {refusal}", action.kind());
+        }
+        self.observe(state, action, &trace.happened)
+    }
+
+    /// The part of [`Space::take`] before the world changes.
+    pub(crate) fn leave(&self, state: &mut State<P>) {
         if let Some(goal @ Goal { earlier: Some(earlier), .. }) = &self.goal
             && self.awaits_earlier(state)
             && goal.is_true(earlier, state)
         {
             state.left = state.left.with(Fault::Request, self.requests_left(state));
         }
-        if let Err(refusal) = state.world.apply(action, trace) {
-            panic!("{:?} was offered and refused: {refusal}", action.kind());
-        }
+    }
+
+    /// The part of [`Space::take`] after the world has changed.
+    pub(crate) fn observe(
+        &self,
+        state: &mut State<P>,
+        action: &Action<P>,
+        happened: &[TraceEvent<P>],
+    ) -> Option<&'static Property<P>> {
         state.left = state.left.after(action.kind()).expect("offered within the budget");
         for (ghost, property) in state.ghosts.iter_mut().zip(&self.checked) {
-            (property.fold)(ghost, &state.world, &trace.happened);
+            (property.fold)(ghost, &state.world, happened);
         }
         self.broken_in(state)
     }

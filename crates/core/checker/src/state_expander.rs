@@ -5,6 +5,7 @@ use quorum_kernel::Budget;
 use crate::{
     any_space::{Cursor, Part},
     copies::Copies,
+    known_steps::{KnownSteps, slot},
     store::{ChangedPart, RowChange, Store},
 };
 
@@ -13,7 +14,8 @@ use crate::{
 pub struct StateExpander {
     pub cursor: Box<dyn Cursor>,
     copies: Copies,
-    /// The row of the current state.
+    steps: KnownSteps,
+    /// The row of the current state, or nothing before the first one.
     row: Vec<u32>,
     sums: Vec<u64>,
     action_count: usize,
@@ -25,12 +27,13 @@ pub struct StateExpander {
 }
 
 impl StateExpander {
-    /// Creates an expander whose current state is the start.
-    pub fn new(store: &Store) -> Self {
+    /// Creates an expander whose current state is the start. `is_alone` says that no other thread works at the same time.
+    pub fn new(store: &Store, is_alone: bool) -> Self {
         let mut expander = Self {
             cursor: store.cursor(),
-            copies: Copies::new(true),
-            row: store.start_row.clone(),
+            copies: Copies::new(is_alone),
+            steps: KnownSteps::new(),
+            row: Vec::new(),
             sums: Vec::new(),
             action_count: 0,
             loading: Vec::new(),
@@ -41,25 +44,20 @@ impl StateExpander {
         expander
     }
 
-    /// From now on, other threads expand states of the same store.
-    pub fn share(&mut self) {
-        self.copies = Copies::new(false);
-        // No part has this number, so the next state replaces all originals, even those that never change.
-        self.row.fill(u32::MAX);
-    }
-
     /// Makes the state of a row the current one.
     pub fn load(&mut self, store: &Store, row: &[u32]) {
         let (parts, left) = row.split_last_chunk().expect("a row ends with the budget");
-        for (place, (number, old)) in parts.iter().zip(&self.row).enumerate() {
-            if number != old {
+        for (place, number) in parts.iter().enumerate() {
+            let old = self.row.get(place).copied();
+            if old != Some(*number) {
+                store.replace(&mut self.sums, place, old, *number);
                 self.loading.push((place, self.copies.get(store, place, *number)));
             }
         }
         self.cursor.undo();
         self.cursor.load(&mut self.loading, Budget::unpack(*left));
-        self.row.copy_from_slice(row);
-        store.sums(row, &mut self.sums);
+        row.clone_into(&mut self.row);
+        self.left = *left;
         self.action_count = self.cursor.offer();
     }
 
@@ -68,28 +66,41 @@ impl StateExpander {
         self.action_count
     }
 
-    /// The fingerprint of the current state.
-    pub fn fingerprint(&self) -> u64 {
-        *self.sums.iter().min().expect("there is a view that changes nothing")
+    /// The fingerprint of the state that the last action led to, or at first of the start.
+    pub fn fingerprint(&self, store: &Store) -> u64 {
+        store.fingerprint(&self.row, &self.sums, &self.changes, self.left)
     }
 
     /// Applies an action to the current state. Returns the fingerprint of the next state, or the safety property that's
     /// false there. The current state stays the same.
     pub fn apply(&mut self, store: &Store, ordinal: usize) -> Result<u64, usize> {
         self.cursor.undo();
-        let broken = self.cursor.take(ordinal);
-        self.left = self.cursor.left().pack();
         self.changes.clear();
+        let key = store.step_key(&*self.cursor, ordinal, &self.row);
+        let known = key.and_then(|key| Some((self.steps.get(key, &self.row)?, slot(key))));
+        let broken = if let Some((replaced, slot)) = known {
+            for &(place, _, number) in replaced {
+                self.loading.push((place, self.copies.get(store, place, number)));
+                self.changes.push(store.stored(place, number));
+            }
+            self.cursor.repeat(ordinal, &mut self.loading, slot)
+        } else {
+            self.cursor.take(ordinal)
+        };
+        self.left = self.cursor.left().pack();
         for (place, digest) in self.cursor.touched() {
             self.changes.extend(store.changed(*place, *digest, self.row[*place]));
         }
-        if store.has_symmetry() {
+        let new_key = key.filter(|_| known.is_none());
+        if store.has_symmetry() || new_key.is_some() {
             self.changes.iter_mut().for_each(|changed| store.look_up(changed, &*self.cursor));
         }
-        match broken {
-            Some(property) => Err(property),
-            None => Ok(store.fingerprint(&self.row, &self.sums, &self.changes, self.left)),
+        let in_world = || self.changes.iter().filter(|changed| !store.is_ghost(changed.place));
+        if let Some(key) = new_key.filter(|_| in_world().all(|changed| changed.number.is_some())) {
+            self.steps.insert(key, in_world().filter_map(|it| Some((it.place, self.row[it.place], it.number?))));
+            self.cursor.keep_events(slot(key));
         }
+        broken.map_or_else(|| Ok(self.fingerprint(store)), Err)
     }
 
     /// Checks what only has to be checked once per state, in the state that the last action led to. Returns the
@@ -104,7 +115,11 @@ impl StateExpander {
 
     /// What the last action changed in the row.
     pub fn row_changes(&mut self, store: &Store) -> impl ExactSizeIterator<Item = RowChange> {
-        self.changes.drain(..).map(|changed| store.row_change(changed, &*self.cursor))
+        self.changes.drain(..).map(|changed| store.row_change(changed, &*self.cursor)).inspect(|change| {
+            if let RowChange::Stored(place, number) = *change {
+                self.copies.keep(number, || self.cursor.part(place));
+            }
+        })
     }
 
     /// Appends the row of the state that the last action led to.

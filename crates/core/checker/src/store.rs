@@ -19,11 +19,11 @@ use crate::{
 #[derive(Debug)]
 pub struct ChangedPart {
     /// Its index in the row.
-    place: usize,
+    pub place: usize,
     /// Its digest without renaming.
     digest: u64,
     /// Its number, or `None` if it's new or hasn't been looked up.
-    number: Option<u32>,
+    pub number: Option<u32>,
     /// Its digest for each other way to rename nodes. Only filled in for new parts.
     renamed: Vec<u64>,
 }
@@ -60,6 +60,8 @@ fn views(renamings: Vec<Renaming>, members: Members, width: usize) -> Vec<View> 
 pub struct Store {
     space: Arc<dyn AnySpace>,
     pub checks_more_than_safety: bool,
+    members: Members,
+    has_fifo: bool,
     /// What's at each place of a row, except for the budget.
     kinds: Vec<PartKind>,
     /// All ways to rename the nodes. The first changes nothing.
@@ -78,6 +80,8 @@ impl Store {
             checks_more_than_safety: space.checks_more_than_safety(),
             parts: Parts::new(views.len()),
             start_row: Vec::new(),
+            members: space.members(),
+            has_fifo: kinds.contains(&PartKind::FifoLink),
             space,
             kinds,
             views,
@@ -108,6 +112,24 @@ impl Store {
         self.views.len() > 1
     }
 
+    pub fn is_ghost(&self, place: usize) -> bool {
+        self.kinds[place] == PartKind::Ghost
+    }
+
+    /// An action's key among the [known steps](crate::known_steps), or `None` if it can't be one. The key depends on the
+    /// node, and on both links between the node and the sender.
+    pub fn step_key(&self, cursor: &dyn Cursor, ordinal: usize, row: &[u32]) -> Option<u64> {
+        let (digest, node, sender) = if self.has_fifo { None } else { cursor.step(ordinal) }?;
+        let (node, sender, count) = (self.members.index(node)?, self.members.index(sender)?, self.members.count());
+        let places = [node, count + sender * count + node, count + node * count + sender];
+        Some(places.iter().fold(digest, |key, place| summand(key, row[*place] as usize)))
+    }
+
+    /// Describes the stored part with this number.
+    pub fn stored(&self, place: usize, number: u32) -> ChangedPart {
+        ChangedPart { place, digest: self.parts.digests(number)[0], number: Some(number), renamed: Vec::new() }
+    }
+
     pub fn part(&self, number: u32) -> &Part {
         self.parts.get(number)
     }
@@ -117,35 +139,24 @@ impl Store {
         self.space.copy(self.kinds[place], self.part(number))
     }
 
-    /// Computes the sums of a row, one for each way to rename nodes.
-    pub fn sums(&self, row: &[u32], sums: &mut Vec<u64>) {
-        let end = self.kinds.len();
-        sums.clear();
+    /// Updates the sums of a row, one for each way to rename nodes, for another number at one place. A row starts without
+    /// numbers, and its sums start at 0.
+    pub fn replace(&self, sums: &mut Vec<u64>, place: usize, old: Option<u32>, new: u32) {
         sums.resize(self.views.len(), 0);
-        for (place, number) in row[..end].iter().enumerate() {
-            for ((sum, view), digest) in sums.iter_mut().zip(&self.views).zip(self.parts.digests(*number)) {
-                *sum = sum.wrapping_add(summand(*digest, view.places[place]));
-            }
-        }
-        for (place, left) in row.iter().enumerate().skip(end) {
-            let summand = summand(u64::from(*left), place);
-            sums.iter_mut().for_each(|sum| *sum = sum.wrapping_add(summand));
+        for (at, (sum, view)) in sums.iter_mut().zip(&self.views).enumerate() {
+            let summand = |number| summand(self.parts.digests(number)[at], view.places[place]);
+            *sum = sum.wrapping_sub(old.map_or(0, summand)).wrapping_add(summand(new));
         }
     }
 
     /// Returns the fingerprint of a state that differs from `row` in `changes` and in what is left of the budget.
-    /// `sums` are the sums of `row`.
+    /// `sums` are the sums of `row`, without its budget.
     pub fn fingerprint(&self, row: &[u32], sums: &[u64], changes: &[ChangedPart], left: [u32; 2]) -> u64 {
-        let end = self.kinds.len();
         // The budget contains no names, so it adds the same to every sum.
-        let budget_change =
-            (end..).zip(row[end..].iter().zip(left)).fold(0_u64, |sum, (place, (old, new))| match *old == new {
-                true => sum,
-                false => sum.wrapping_sub(summand(u64::from(*old), place)).wrapping_add(summand(u64::from(new), place)),
-            });
+        let budget = summand(u64::from(left[0]) << 32 | u64::from(left[1]), self.kinds.len());
         let new_sum = |at: usize| {
             let view = &self.views[at];
-            changes.iter().fold(sums[at].wrapping_add(budget_change), |sum, changed| {
+            changes.iter().fold(sums[at].wrapping_add(budget), |sum, changed| {
                 let place = view.places[changed.place];
                 let new = self.digest_in(changed, at);
                 let old = self.parts.digests(row[changed.place])[at];
@@ -213,15 +224,19 @@ impl Store {
     }
 
     /// Returns a part's place and number, and stores the part if it's new.
+    #[inline]
     fn intern(&mut self, change: RowChange) -> (usize, u32) {
-        let (changed, part) = match change {
-            RowChange::Stored(place, number) => return (place, number),
-            RowChange::New(new) => *new,
-        };
+        match change {
+            RowChange::Stored(place, number) => (place, number),
+            RowChange::New(new) => (new.0.place, self.add(&new.0, new.1)),
+        }
+    }
+
+    #[cold]
+    fn add(&mut self, changed: &ChangedPart, part: Part) -> u32 {
         // Another new state can have the same part.
-        let known = self.find(&changed, &part);
-        let number = known.unwrap_or_else(|| self.parts.add(part, &[&[changed.digest], &changed.renamed[..]].concat()));
-        (changed.place, number)
+        let known = self.find(changed, &part);
+        known.unwrap_or_else(|| self.parts.add(part, &[&[changed.digest], &changed.renamed[..]].concat()))
     }
 
     /// Appends the row of a state that differs from the row `before` in `changes` and in what is left of the budget.

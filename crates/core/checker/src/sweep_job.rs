@@ -68,6 +68,16 @@ impl SweepJob {
     /// # Errors
     /// As for [`SweepJob::choices`].
     pub fn run(&self, protocol: &'static ProtocolInfo, only: Option<&str>) -> Result<SweepReport, BadChoice> {
+        self.run_reporting(protocol, only, &|| {})
+    }
+
+    /// Like [`SweepJob::run`], but calls `on_seed` after each seed.
+    pub fn run_reporting(
+        &self,
+        protocol: &'static ProtocolInfo,
+        only: Option<&str>,
+        on_seed: &(dyn Fn() + Sync),
+    ) -> Result<SweepReport, BadChoice> {
         let choices = self.choices(protocol)?;
         let choice_of = |seed: u64| &choices[turn(seed, choices.len() as u64) as usize];
         // Each thread takes the next seed. If several threads find a violation, the one with the lowest seed counts, so
@@ -80,6 +90,7 @@ impl SweepJob {
                 if protocol.violated_in_seed(choice_of(seed), seed, only, &mut coverage).is_some() {
                     stop.fetch_min(seed, Ordering::Relaxed);
                 }
+                on_seed();
             }
             coverage
         };

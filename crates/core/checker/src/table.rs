@@ -1,86 +1,42 @@
 //! A set of fingerprints. It's split into shards that grow separately, so that growing one moves few entries.
 
-/// The number of bits of a fingerprint that choose its shard.
-const SHARD_BITS: u32 = 6;
-/// The initial number of slots of a shard.
-const INITIAL_SLOTS: usize = 64;
+use hashbrown::HashTable;
+
+const SHARDS: usize = 64;
 
 /// A set of 64-bit fingerprints.
 #[derive(Debug)]
-pub struct Table {
-    shards: Vec<Shard>,
-}
-
-#[derive(Clone, Debug)]
-struct Shard {
-    /// A hash table with open addressing. 0 is an empty slot.
-    slots: Vec<u64>,
-    len: usize,
-}
+pub struct Table(Vec<HashTable<u64>>);
 
 impl Default for Table {
     fn default() -> Self {
-        Self { shards: vec![Shard { slots: vec![0; INITIAL_SLOTS], len: 0 }; 1 << SHARD_BITS] }
+        Self((0..SHARDS).map(|_| HashTable::with_capacity(32)).collect())
     }
 }
 
-/// Returns the value that's stored for a fingerprint. 0 means an empty slot, so the fingerprints 0 and 1 count as the
-/// same.
-fn stored(fingerprint: u64) -> u64 {
-    fingerprint.max(1)
-}
-
 impl Table {
+    /// Uses bits that a shard doesn't look at.
     fn shard(fingerprint: u64) -> usize {
-        (fingerprint >> (u64::BITS - SHARD_BITS)) as usize
+        (fingerprint >> 40) as usize % SHARDS
     }
 
     /// Whether the set contains a fingerprint.
     pub fn contains(&self, fingerprint: u64) -> bool {
-        let fingerprint = stored(fingerprint);
-        self.shards[Self::shard(fingerprint)].find(fingerprint).is_ok()
+        self.0[Self::shard(fingerprint)].find(fingerprint, |other| *other == fingerprint).is_some()
     }
 
     /// Adds a fingerprint. Returns `false` if it was already there.
     pub fn insert(&mut self, fingerprint: u64) -> bool {
-        let fingerprint = stored(fingerprint);
-        self.shards[Self::shard(fingerprint)].insert(fingerprint)
+        let is_new = !self.contains(fingerprint);
+        if is_new {
+            self.0[Self::shard(fingerprint)].insert_unique(fingerprint, fingerprint, |other| *other);
+        }
+        is_new
     }
 
     /// The memory used, in bytes.
     pub fn bytes(&self) -> usize {
-        self.shards.iter().map(|shard| shard.slots.len() * size_of::<u64>()).sum()
-    }
-}
-
-impl Shard {
-    /// Returns the slot of a fingerprint, or as an error the empty slot where it belongs.
-    fn find(&self, fingerprint: u64) -> Result<usize, usize> {
-        let mask = self.slots.len() - 1;
-        let mut at = fingerprint as usize & mask;
-        loop {
-            match self.slots[at] {
-                0 => return Err(at),
-                other if other == fingerprint => return Ok(at),
-                _ => at = (at + 1) & mask,
-            }
-        }
-    }
-
-    fn insert(&mut self, fingerprint: u64) -> bool {
-        let Err(at) = self.find(fingerprint) else { return false };
-        self.slots[at] = fingerprint;
-        self.len += 1;
-        // Beyond three quarters, runs of full slots get long and lookups get slow.
-        if self.len * 4 > self.slots.len() * 3 {
-            let bigger = vec![0; self.slots.len() * 2];
-            for moved in core::mem::replace(&mut self.slots, bigger).into_iter().filter(|slot| *slot != 0) {
-                if let Err(at) = self.find(moved) {
-                    self.slots[at] = moved;
-                }
-            }
-        }
-        true
+        self.0.iter().map(|shard| shard.num_buckets() * (size_of::<u64>() + 1)).sum()
     }
 }
 

@@ -1,6 +1,7 @@
 //! Histories of client operations.
 
-use core::fmt;
+use core::cmp::Ordering;
+use std::collections::BTreeMap;
 
 use quorum_kernel::CompactSort;
 
@@ -21,7 +22,7 @@ pub struct Operation<C, R> {
 /// A history that can be checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct History<C, R> {
-    operations: Vec<Operation<C, R>>,
+    pub(super) operations: Vec<Operation<C, R>>,
 }
 
 /// Why a history is invalid.
@@ -34,47 +35,40 @@ pub enum BadHistory {
     Overlaps(usize, usize),
 }
 
-impl fmt::Display for BadHistory {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            BadHistory::ReturnsBeforeCall(at) => write!(f, "operation {at} returns before it is called"),
-            BadHistory::Overlaps(first, second) => write!(
-                f,
-                "operation {second} is called before operation {first} of the same client has returned: a client does \
-                 one thing at a time, so give each of its threads a name of its own"
-            ),
-        }
-    }
-}
-
-impl core::error::Error for BadHistory {}
-
 impl<C, R> History<C, R> {
     /// Creates a history from operations in any order.
     ///
     /// # Errors
     /// If an operation returns before it's called, or if two operations of a client overlap.
     pub fn new(operations: Vec<Operation<C, R>>) -> Result<Self, BadHistory> {
-        let returns = |operation: &Operation<C, R>| operation.reply.as_ref().map(|(at, _)| *at);
-        let mut by_client: Vec<usize> = (0..operations.len()).collect();
-        by_client.compact_sort_by_key(|at| {
-            (&operations[*at].client, operations[*at].call, returns(&operations[*at]).is_none())
-        });
-        let backwards = |operation| returns(operation).is_some_and(|returned| returned < operation.call);
-        if let Some(at) = operations.iter().position(backwards) {
-            return Err(BadHistory::ReturnsBeforeCall(at));
-        }
-        for pair in by_client.windows(2) {
-            let (first, second) = (&operations[pair[0]], &operations[pair[1]]);
-            if first.client == second.client && returns(first).is_some_and(|returned| second.call < returned) {
-                return Err(BadHistory::Overlaps(pair[0], pair[1]));
-            }
-        }
+        check_times(operations.len(), &|at| {
+            let Operation { client, call, reply, .. } = &operations[at];
+            (client, *call, reply.as_ref().map(|(returned, _)| *returned))
+        })?;
         Ok(Self { operations })
     }
+}
 
-    /// The operations, in the order in which they were given.
-    pub fn operations(&self) -> &[Operation<C, R>] {
-        &self.operations
+/// Fails like [`History::new`]. `times` returns an operation's client, its call and its return.
+pub fn check_times<'a>(count: usize, times: &dyn Fn(usize) -> (&'a str, u64, Option<u64>)) -> Result<(), BadHistory> {
+    let compare_return = |at: usize, other: usize| times(at).2.map(|returned| returned.cmp(&times(other).1));
+    if let Some(at) = (0..count).find(|at| compare_return(*at, *at) == Some(Ordering::Less)) {
+        return Err(BadHistory::ReturnsBeforeCall(at));
     }
+    for own in grouped(count, &|at| Some(times(at).0)).values_mut() {
+        own.compact_sort_by_key(|at| (times(*at).1, times(*at).2.is_none()));
+        if let Some(pair) = own.windows(2).find(|pair| compare_return(pair[0], pair[1]) == Some(Ordering::Greater)) {
+            return Err(BadHistory::Overlaps(pair[0], pair[1]));
+        }
+    }
+    Ok(())
+}
+
+/// The indexes below `count` that have a name, by that name.
+pub fn grouped<'a>(count: usize, name: &dyn Fn(usize) -> Option<&'a str>) -> BTreeMap<&'a str, Vec<usize>> {
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    for at in 0..count {
+        name(at).into_iter().for_each(|name| groups.entry(name).or_default().push(at));
+    }
+    groups
 }

@@ -1,8 +1,8 @@
 //! Checks histories with calls on several machines, each against the model of its machine.
 
-use quorum_kernel::operation::{CounterCall, KeyValueAnswer, KeyValueCall, LockCall, Meaning};
+use quorum_kernel::operation::Meaning;
 
-use super::{BadHistory, Counter, History, KeyValue, Lock, Model, Operation, Part, check};
+use super::{BadHistory, Counter, KeyValue, Lock, Model, Part, history::check_times, search::check_parts};
 
 /// A client's call to a key-value store, a counter or a lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,51 +17,32 @@ pub struct MachineCall {
     pub meaning: Meaning,
 }
 
-/// Does the same as [`check`], for calls on any machines. Operations are given by their index in `calls`.
+/// Does the same as [`check`](super::check), for calls on any machines. Operations are given by their index in `calls`.
 ///
 /// # Errors
 /// If an operation returns before it's called, or if two operations of a client overlap.
 pub fn check_calls(calls: &[MachineCall], steps_max: u64) -> Result<Vec<Part>, BadHistory> {
-    // Check the whole history first, so that an error has the right indexes.
-    History::new(calls.iter().map(|called| operation(called, (), Some(()))).collect())?;
-    let mut parts = check_machine::<KeyValue>(calls, key_value, steps_max)?;
-    parts.extend(check_machine::<Counter>(calls, counter, steps_max)?);
-    parts.extend(check_machine::<Lock>(calls, lock, steps_max)?);
+    check_times(calls.len(), &|at| (&calls[at].client, calls[at].call, calls[at].returned))?;
+    let mut parts = check_machine::<KeyValue>(calls, steps_max, |meaning| {
+        if let Meaning::KeyValue(call, answer) = meaning { Some((call, answer)) } else { None }
+    });
+    parts.extend(check_machine::<Counter>(calls, steps_max, |meaning| {
+        if let Meaning::Counter(call, answer) = meaning { Some((call, answer)) } else { None }
+    }));
+    parts.extend(check_machine::<Lock>(calls, steps_max, |meaning| {
+        if let Meaning::Lock(call, answer) = meaning { Some((call, answer)) } else { None }
+    }));
     Ok(parts)
 }
 
-fn key_value(meaning: &Meaning) -> Option<(KeyValueCall, Option<KeyValueAnswer>)> {
-    if let Meaning::KeyValue(call, answer) = meaning { Some((call.clone(), answer.clone())) } else { None }
-}
-
-fn counter(meaning: &Meaning) -> Option<(CounterCall, Option<Option<i64>>)> {
-    if let Meaning::Counter(call, answer) = meaning { Some((call.clone(), *answer)) } else { None }
-}
-
-fn lock(meaning: &Meaning) -> Option<(LockCall, Option<bool>)> {
-    if let Meaning::Lock(call, answer) = meaning { Some((call.clone(), *answer)) } else { None }
-}
-
-/// A call on the machine of a model, and its answer.
-type CallAndAnswer<M> = (<M as Model>::Call, Option<<M as Model>::Answer>);
-
+/// Checks the calls on the machine of a model. `read` returns such a call with its answer.
 fn check_machine<M: Model>(
     calls: &[MachineCall],
-    read: impl Fn(&Meaning) -> Option<CallAndAnswer<M>>,
     steps_max: u64,
-) -> Result<Vec<Part>, BadHistory> {
-    let (mut places, mut operations) = (Vec::new(), Vec::new());
-    for (place, called) in calls.iter().enumerate() {
-        if let Some((request, answer)) = read(&called.meaning) {
-            places.push(place);
-            operations.push(operation(called, request, answer));
-        }
-    }
-    let mut parts = check::<M>(&History::new(operations)?, steps_max);
-    parts.iter_mut().for_each(|part| part.found.renumber(&places));
-    Ok(parts)
-}
-
-fn operation<C, R>(called: &MachineCall, request: C, answer: Option<R>) -> Operation<C, R> {
-    Operation { client: called.client.clone(), call: called.call, request, reply: called.returned.zip(answer) }
+    read: impl Fn(&Meaning) -> Option<(&M::Call, &Option<M::Answer>)>,
+) -> Vec<Part> {
+    check_parts::<M>(calls.len(), steps_max, &|at| {
+        let (request, answer) = read(&calls[at].meaning)?;
+        Some((calls[at].call, request, calls[at].returned.zip(answer.as_ref())))
+    })
 }

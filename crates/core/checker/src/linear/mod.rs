@@ -22,7 +22,7 @@ mod models;
 mod search;
 mod texts;
 
-pub use history::{BadHistory, History, Operation};
+pub use history::{BadHistory, History, Operation, grouped};
 pub use meanings::{MachineCall, check_calls};
 pub use models::{Counter, KeyValue, KeyValueStep, Lock, Model};
 pub use search::{OrderConflict, Part, PartVerdict, Verdict, check, verdict};

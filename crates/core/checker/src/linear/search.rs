@@ -1,9 +1,8 @@
 //! Searches for an order of operations that explains a history.
 
-use std::collections::BTreeMap;
-
 use super::{
     History, Model, Operation,
+    history::grouped,
     memory::{Memory, Set},
 };
 use quorum_kernel::CompactSort;
@@ -99,11 +98,19 @@ const STEPS_FOR_ALL: u64 = FIRST_STEPS * MORE_STEPS;
 /// The parts take turns, because a single one without an order decides the verdict. Once there is one, parts that would
 /// take much longer stay undecided.
 pub fn check<M: Model>(history: &History<M::Call, M::Answer>, steps_max: u64) -> Vec<Part> {
-    let operations = history.operations();
-    let mut members: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for (at, operation) in operations.iter().enumerate() {
-        members.entry(M::part(&operation.request)).or_default().push(at);
-    }
+    check_parts::<M>(history.operations.len(), steps_max, &|at| {
+        let Operation { call, request, reply, .. } = &history.operations[at];
+        Some((*call, request, reply.as_ref().map(|(returned, answer)| (*returned, answer))))
+    })
+}
+
+/// Returns an operation by its index: the time of its call, its request, and its reply. `None` if it's for another model.
+type Operations<'a, M> =
+    &'a dyn Fn(usize) -> Option<(u64, &'a <M as Model>::Call, Option<(u64, &'a <M as Model>::Answer)>)>;
+
+/// Does the work of [`check`], without a copy of the operations.
+pub fn check_parts<M: Model>(count: usize, steps_max: u64, operations: Operations<'_, M>) -> Vec<Part> {
+    let members = grouped(count, &|at| Some(M::part(operations(at)?.1)));
     let undecided = |name: &&str| Part { name: (*name).to_owned(), found: PartVerdict::Undecided };
     let mut parts: Vec<Part> = members.keys().map(undecided).collect();
     let mut searches: Vec<(usize, Search<M>)> =
@@ -134,13 +141,8 @@ pub fn check<M: Model>(history: &History<M::Call, M::Answer>, steps_max: u64) ->
 /// The search for the verdict knew all answers. At an earlier moment, operations that hadn't returned yet could still
 /// have got an answer for which there's an order. Once there's no order, there never is one again, so a binary search
 /// finds the moment. If `steps` aren't enough to decide, the result can be a later operation than the first.
-fn first_break<M: Model>(
-    operations: &[Operation<M::Call, M::Answer>],
-    members: &[usize],
-    breaks: usize,
-    steps: u64,
-) -> usize {
-    let returned = |member: &usize| Some((operations[*member].reply.as_ref()?.0, *member));
+fn first_break<M: Model>(operations: Operations<'_, M>, members: &[usize], breaks: usize, steps: u64) -> usize {
+    let returned = |member: &usize| Some((operations(*member)?.2?.0, *member));
     let mut returns: Vec<(u64, usize)> = members.iter().filter_map(returned).collect();
     returns.compact_sort();
     let given = returns.partition_point(|other| Some(*other) < returned(&breaks));
@@ -216,19 +218,22 @@ const END: usize = usize::MAX;
 
 impl<M: Model> Search<M> {
     /// Creates a search for an order of a part's operations, with only what had happened by `moment`.
-    fn new(operations: &[Operation<M::Call, M::Answer>], members: &[usize], moment: u64) -> Self {
-        let members: Vec<usize> = members.iter().copied().filter(|member| operations[*member].call <= moment).collect();
+    fn new(operations: Operations<'_, M>, members: &[usize], moment: u64) -> Self {
+        let (all, mut members) = (members, Vec::new());
         let mut model = M::default();
-        let mut steps = Vec::with_capacity(members.len());
+        let mut steps = Vec::new();
         // If a return and a call have the same time, the call comes first. The two then overlap, which allows more
         // orders.
         let mut events: Vec<(u64, bool, usize)> = Vec::new();
-        for (operation, member) in members.iter().enumerate() {
-            let Operation { call, request, reply, .. } = &operations[*member];
-            let reply = reply.as_ref().filter(|(returned, _)| *returned <= moment);
+        for member in all {
+            let Some((call, request, reply)) = operations(*member).filter(|(call, ..)| *call <= moment) else {
+                continue;
+            };
+            let (operation, reply) = (members.len(), reply.filter(|(returned, _)| *returned <= moment));
+            members.push(*member);
             steps.push(model.read(request, reply.map(|(_, answer)| answer)));
-            events.push((*call, false, operation));
-            events.extend(reply.map(|(returned, _)| (*returned, true, operation)));
+            events.push((call, false, operation));
+            events.extend(reply.map(|(returned, _)| (returned, true, operation)));
         }
         events.sort_unstable();
         let set = Set::new(members.len());
@@ -243,7 +248,7 @@ impl<M: Model> Search<M> {
             at: HEAD,
             state: 0,
             placed: Vec::new(),
-            tried: Memory::new(),
+            tried: Memory::default(),
             set,
             breaks: 0,
             longest: None,

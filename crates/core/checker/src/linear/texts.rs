@@ -2,6 +2,10 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use hashbrown::HashTable;
+
+use crate::parts::summand;
+
 /// The base of a polynomial digest: text `a` followed by `b` has the digest `a * BASE^len(b) + b`.
 const BASE: u64 = 0x9e37_79b9_7f4a_7c15;
 
@@ -23,8 +27,8 @@ struct Text {
 #[derive(Debug, Default)]
 pub struct Texts {
     texts: Vec<Text>,
-    /// The texts with each digest. They can still differ, so they're compared.
-    by_digest: BTreeMap<u64, Vec<u32>>,
+    /// The texts' numbers, by their digests. Texts with the same digest can still differ, so they're compared.
+    numbers: HashTable<u32>,
     /// The results of [`Texts::append`], by its arguments.
     appended: BTreeMap<(u32, u32), u32>,
 }
@@ -67,14 +71,15 @@ impl Texts {
 
     /// Returns the number of a text, and adds the text if it's new.
     fn intern(&mut self, text: Text) -> u32 {
-        let known = self.by_digest.get(&text.digest).map_or(&[][..], Vec::as_slice);
-        if let Some(same) =
-            known.iter().find(|other| self.reversed_bytes(self.text(**other)).eq(self.reversed_bytes(&text)))
-        {
+        // The digests of similar texts only differ in a few bits.
+        let hash = |text: &Text| summand(text.digest, 0);
+        let is_same =
+            |other: &Text| other.digest == text.digest && self.reversed_bytes(other).eq(self.reversed_bytes(&text));
+        if let Some(same) = self.numbers.find(hash(&text), |other| is_same(self.text(*other))) {
             return *same;
         }
         let number = u32::try_from(self.texts.len() + 1).expect("fewer texts than steps, which are fewer");
-        self.by_digest.entry(text.digest).or_default().push(number);
+        self.numbers.insert_unique(hash(&text), number, |other| hash(&self.texts[*other as usize - 1]));
         self.texts.push(text);
         number
     }
