@@ -12,12 +12,12 @@ mod versioned;
 mod view;
 mod workloads;
 
-use std::{borrow::Cow, collections::BTreeMap, io::Read};
+use std::{borrow::Cow, io::Read};
 
 use flate2::read::MultiGzDecoder;
 use quorum_checker::{
     consistency::{Judgment, Model, judge},
-    linear::{BadHistory, MachineCall, Part, PartVerdict, check_calls},
+    linear::{BadHistory, MachineCall, Part, PartVerdict, check_calls, grouped},
 };
 use quorum_kernel::{
     Arg, Text,
@@ -126,10 +126,7 @@ impl HistoryFile {
 
     /// One failed key ends [`HistoryFile::check`]. This goes on with the keys that were left undecided.
     pub fn check_remaining(&self, parts: &mut [Part], steps: u64) {
-        let mut places = BTreeMap::<&str, Vec<usize>>::new();
-        for (place, call) in self.calls.iter().enumerate() {
-            places.entry(call.meaning.part()).or_default().push(place);
-        }
+        let places = grouped(self.calls.len(), &|at| Some(self.calls[at].meaning.part()));
         let mut hard = 0;
         for part in parts.iter_mut().filter(|part| part.found == PartVerdict::Undecided) {
             let places = &places[&*part.name];

@@ -57,6 +57,21 @@ fn events_can_be_vectors() {
 }
 
 #[test]
+fn a_long_file_is_read_in_order_wherever_the_cores_cut_it() {
+    // Most lines look like events, but are inside another event's error.
+    let inner = edn("7 invoke write 7; 7 ok write 7; 7 invoke write 7").repeat(3);
+    let operation = |n| {
+        format!("{{:process 0, :type :invoke, :f :write, :value {n}}}\n{{:process 0, :type :ok, :error [\n{inner}]}}\n")
+    };
+    for text in [(0..6_000).map(operation).collect::<String>(), edn("0 invoke write 1; 0 ok write 1").repeat(30_000)] {
+        let times = read(&text).calls.into_iter().map(|call| (call.call, call.returned));
+        assert!(times.eq((0..text.matches(":process 0").count() as u64).step_by(2).map(|at| (at, Some(at + 1)))));
+        let why = HistoryFile::read(format!("{text}{{:a}}\n{text}}}").as_bytes(), None).expect_err("it's broken");
+        assert_eq!(why.args[0].1, (text.lines().count() + 1).into());
+    }
+}
+
+#[test]
 fn too_many_operations_are_refused_before_any_is_read() {
     let list = format!(r#"{{"model": "kv", "operations": [{}0]}}"#, "0,".repeat(5_000_000));
     for text in ["0 :invoke\n".repeat(5_000_001), list] {

@@ -1,6 +1,8 @@
 //! Reads Jepsen's events one at a time, from EDN, JSON or the columns of `history.txt`. They're maps, or vectors with
 //! those columns. They're in one list, or simply follow each other.
 
+use std::{collections::VecDeque, thread};
+
 use clojure_reader::{
     edn::{self, Edn},
     error::Code,
@@ -13,6 +15,9 @@ use super::nesting::{DEPTH_MAX, first_form};
 
 /// The longest event, in bytes. A parser only sees this much at a time, which limits its memory.
 const EVENT_BYTES_MAX: usize = 1 << 20;
+
+/// How many bytes a thread reads ahead at a time.
+const SHARE_BYTES: usize = 1 << 19;
 
 /// The names under which tools record who has sent an operation.
 const PROCESS: [&str; 8] = ["process", "client", "client-id", "client_id", "clientId", "thread", "worker", "session"];
@@ -34,12 +39,20 @@ pub struct Event {
 impl Event {
     /// `field` looks up a field by its name.
     fn of_fields(mut field: impl FnMut(&'static str) -> Option<Value>) -> Self {
+        // The first of these fields that isn't `nil`, or else `nil` if there's any.
         let mut first = |names: &[&'static str]| {
-            let found = names.iter().copied().filter_map(&mut field);
-            found.reduce(|earlier, later| if earlier.is_null() { later } else { earlier })
+            let mut found = None;
+            for name in names {
+                match field(name) {
+                    Some(Value::Null) => found = Some(Value::Null),
+                    None => {}
+                    value => return value,
+                }
+            }
+            found
         };
-        let [kind, process, f, key] =
-            [&["type"][..], &PROCESS, &["f"], &["key", "k"]].map(|names| first(names).unwrap_or_default());
+        let (kind, process) = (first(&["type"]).unwrap_or_default(), first(&PROCESS).unwrap_or_default());
+        let (f, key) = (first(&["f"]).unwrap_or_default(), first(&["key", "k"]).unwrap_or_default());
         let is_read = f.as_str().is_some_and(|f| ["read", "get", "r"].contains(&f.trim_start_matches(':')));
         let value = first(if is_read { &READ } else { &["value"] });
         Self { kind, process, f, key, has_value: value.is_some(), value: value.unwrap_or_default() }
@@ -48,44 +61,92 @@ impl Event {
 
 pub struct Events<'a> {
     whole: &'a str,
-    rest: &'a str,
+    /// The byte at which reading continues.
+    position: usize,
     /// The bracket that has to come at the end.
     closing: Option<char>,
+    /// The events before `position` that haven't been returned yet.
+    ahead: VecDeque<(usize, Event)>,
 }
 
 impl<'a> Events<'a> {
     /// `None` if the text is one JSON object that isn't an event, or has none of these formats.
     pub fn of(whole: &'a str) -> Option<Self> {
         let rest = skip_blanks(whole);
-        match rest.chars().next()? {
-            _ if vector_kind(rest).is_some() => Some(Self { whole, rest, closing: None }),
-            '[' => Some(Self { whole, rest: &rest[1..], closing: Some(']') }),
-            '(' => Some(Self { whole, rest: &rest[1..], closing: Some(')') }),
-            '{' if is_json(rest) && !is_event(rest) => None,
-            '{' if rest[1..].trim_start().starts_with(['/', '}']) => None,
-            '{' | '#' => Some(Self { whole, rest, closing: None }),
-            _ => is_row(rest).then_some(Self { whole, rest, closing: None }),
-        }
+        let closing = match rest.chars().next()? {
+            _ if vector_kind(rest).is_some() => None,
+            '[' => Some(']'),
+            '(' => Some(')'),
+            '{' if is_json(rest) && !is_event(rest) => return None,
+            '{' if rest[1..].trim_start().starts_with(['/', '}']) => return None,
+            '{' | '#' => None,
+            _ => is_row(rest).then_some(None)?,
+        };
+        let position = whole.len() - skip_blanks(&rest[closing.map_or(0, char::len_utf8)..]).len();
+        Some(Self { whole, position, closing, ahead: VecDeque::new() })
     }
 
     /// The next event, with the byte at which it starts.
     pub fn next(&mut self) -> Result<Option<(usize, Event)>, Text> {
-        self.rest = skip_blanks(self.rest);
-        let start = self.whole.len() - self.rest.len();
-        let (event, length) = match self.closing {
-            None if self.rest.is_empty() => return Ok(None),
-            Some(end) if self.rest.strip_prefix(end).is_some_and(|rest| skip_blanks(rest).is_empty()) => {
-                return Ok(None);
-            }
-            _ if self.rest.is_empty() => Err((0, text!("history-cut"))),
-            _ if is_json(self.rest) => json(window(self.rest)),
-            _ if let Some(kind) = vector_kind(self.rest) => vector(window(self.rest), kind),
-            None if is_row(self.rest) => row(self.rest),
-            _ => edn(window(self.rest), map),
+        if self.ahead.is_empty() {
+            self.read_ahead();
         }
-        .map_err(|(offset, why)| self.at(start + offset, why))?;
-        self.rest = &self.rest[length..];
-        Ok(Some((start, event)))
+        if self.ahead.is_empty() {
+            // This is the end or a mistake.
+            self.read(self.position).map_err(|(offset, why)| self.at(self.position + offset, why))?;
+        }
+        Ok(self.ahead.pop_front())
+    }
+
+    /// Reads a share of the text on each core. The later shares guess that an event starts on a new line. Such a share only
+    /// counts if the one before it ends right there, so the result doesn't depend on the number of cores.
+    fn read_ahead(&mut self) {
+        let cores =
+            if cfg!(target_arch = "wasm32") { 1 } else { thread::available_parallelism().map_or(1, usize::from) };
+        let cut = |share: usize| {
+            let text = &self.whole[self.whole.floor_char_boundary(self.position + share * SHARE_BYTES)..];
+            self.after_blanks(self.whole.len() - text.len() + window(text).find('\n').unwrap_or(0))
+        };
+        let read = |start: usize, end: usize| {
+            let (mut events, mut at) = (Vec::new(), start);
+            while at < end
+                && let Ok(Some((event, length))) = self.read(at)
+            {
+                events.push((at, event));
+                at = self.after_blanks(at + length);
+            }
+            (start, events, at)
+        };
+        let later = (1..cores).map(|share| (cut(share), cut(share + 1))).filter(|(start, end)| start < end);
+        let shares: Vec<_> = thread::scope(|scope| {
+            let threads: Vec<_> = later.map(|(start, end)| scope.spawn(move || read(start, end))).collect();
+            let first = read(self.position, cut(1));
+            [first].into_iter().chain(threads.into_iter().map(|it| it.join().expect("reading doesn't panic"))).collect()
+        });
+        for (start, events, end) in shares {
+            if start == self.position {
+                self.ahead.extend(events);
+                self.position = end;
+            }
+        }
+    }
+
+    fn after_blanks(&self, byte: usize) -> usize {
+        self.whole.len() - skip_blanks(&self.whole[byte..]).len()
+    }
+
+    /// Like the parsers below, for the event that starts at a byte. `None` at the end.
+    fn read(&self, start: usize) -> Result<Option<(Event, usize)>, (usize, Text)> {
+        let rest = &self.whole[start..];
+        Ok(Some(match self.closing {
+            None if rest.is_empty() => return Ok(None),
+            Some(end) if rest.strip_prefix(end).is_some_and(|rest| skip_blanks(rest).is_empty()) => return Ok(None),
+            _ if rest.is_empty() => return Err((0, text!("history-cut"))),
+            _ if is_json(rest) => json(window(rest))?,
+            _ if let Some(kind) = vector_kind(rest) => vector(window(rest), kind)?,
+            None if is_row(rest) => row(rest)?,
+            _ => edn(window(rest), map)?,
+        }))
     }
 
     /// Where clients invoke more than this many operations, if that's clear without parsing. The bare word isn't enough,
@@ -95,8 +156,9 @@ impl<'a> Events<'a> {
             let before = &self.whole[..*at];
             before.ends_with(':') || before.trim_end_matches(['"', ' ', ':']).ends_with("\"type")
         };
-        let of_nemesis = self.whole.matches("nemesis").count();
-        self.whole.match_indices("invoke").map(|(at, _)| at).filter(is_type).nth(limit + of_nemesis)
+        let mut beyond = self.whole.match_indices("invoke").map(|(at, _)| at).filter(is_type).skip(limit).peekable();
+        beyond.peek()?;
+        beyond.nth(self.whole.matches("nemesis").count())
     }
 
     /// Adds the line and the column of a byte to a problem.
@@ -143,7 +205,8 @@ fn json(text: &str) -> Parsed {
     let mut values = serde_json::Deserializer::from_str(text).into_iter::<Map<String, Value>>();
     match values.next() {
         Some(Ok(mut fields)) => {
-            let mut event = Event::of_fields(|name| fields.remove(name));
+            let mut event =
+                Event::of_fields(|name| Some(fields.iter_mut().find(|(other, _)| *other == name)?.1.take()));
             [&mut event.process, &mut event.key, &mut event.value].into_iter().for_each(drop_zero_fractions);
             Ok((event, values.byte_offset()))
         }
@@ -170,9 +233,9 @@ fn float(number: f64) -> Value {
 
 /// Whether a line of `history.txt` starts here: a process, a type, an f, a value, and perhaps an error.
 fn is_row(text: &str) -> bool {
-    let mut words = text[..text.floor_char_boundary(100)].lines().next().unwrap_or_default().split_whitespace();
+    let words = || text[..text.floor_char_boundary(100)].lines().next().unwrap_or_default().split_whitespace();
     !text.starts_with(['{', '#'])
-        && words.nth(1).is_some_and(|kind| [":invoke", ":ok", ":fail", ":info"].contains(&kind))
+        && words().nth(1).is_some_and(|kind| [":invoke", ":ok", ":fail", ":info"].contains(&kind))
 }
 
 fn row(text: &str) -> Parsed {
@@ -239,7 +302,8 @@ fn map(form: &Edn<'_>) -> Option<Event> {
     let Edn::Map(fields) = form else { return None };
     let mut is_too_deep = false;
     let event = Event::of_fields(|name| {
-        let found = value(fields.get(&Edn::Key(name.into()))?, 0);
+        // Comparing whole forms, as `get` does, is much slower.
+        let found = value(fields.iter().find(|(key, _)| matches!(key, Edn::Key(key) if key == name))?.1, 0);
         is_too_deep |= found.is_none();
         found
     });
