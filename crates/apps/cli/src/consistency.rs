@@ -14,6 +14,7 @@ use crate::{
     Outcome,
     history_file::{FORMAT, HistoryArgs, nothing_to_check},
     linearizable::operation_line,
+    progress::during,
 };
 
 const LINEARIZABLE: &str = "linearizable";
@@ -63,7 +64,7 @@ pub fn consistency(args: &Consistency) -> Result<Outcome> {
 }
 
 fn judgments(file: &HistoryFile, parts: &[Part], steps: u64) -> Result<Vec<(&'static str, Judgment)>> {
-    let weaker = file.judge_weaker(steps).context(
+    let weaker = during("Checking the weaker models", || file.judge_weaker(steps)).context(
         "these models only apply to registers and key-value stores. For a lock or a counter, use `quorum linearizable`",
     )?;
     let misfits = parts.iter().filter_map(|part| match &part.found {

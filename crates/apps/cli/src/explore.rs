@@ -1,14 +1,12 @@
 //! `quorum explore`.
 
 use std::{
-    io::IsTerminal,
     path::{Path, PathBuf},
     thread,
     time::Instant,
 };
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
-use indicatif::{ProgressBar, ProgressStyle};
 use quorum_checker::{
     Limit,
     search_job::{BadSearchJob, FoundViolation, RunningSearch, SearchJob, SearchResult},
@@ -19,7 +17,7 @@ use quorum_protocols::jobs;
 use quorum_scene::i18n::say;
 use quorum_sim::Recording;
 
-use crate::{Outcome, replay, scenario::parse_setting};
+use crate::{Outcome, progress, replay, scenario::parse_setting};
 
 /// How many states are searched between two updates of the progress bar.
 const SLICE: usize = 4_096;
@@ -132,7 +130,7 @@ pub fn explore(explore: Explore) -> Result<Outcome> {
     }
     let mut search = begin(&job).map_err(job_error)?;
     let begun = Instant::now();
-    let progress_bar = progress_bar()?;
+    let progress_bar = progress::line("{human_pos} states, {per_sec}, {msg}");
     let end = loop {
         let progress = search.progress();
         progress_bar.set_position(progress.states);
@@ -322,15 +320,6 @@ fn addressed(text: &str) -> String {
         name.strip_prefix('c').is_some_and(|number| !number.is_empty() && number.bytes().all(|b| b.is_ascii_digit()))
     });
     if named { text.to_owned() } else { format!("c1 {text}") }
-}
-
-/// Creates the progress bar. It's hidden if the output doesn't go to a terminal.
-fn progress_bar() -> Result<ProgressBar> {
-    if !std::io::stderr().is_terminal() {
-        return Ok(ProgressBar::hidden());
-    }
-    let style = ProgressStyle::with_template("{spinner} {human_pos} states, {per_sec}, {msg}, {elapsed}")?;
-    Ok(ProgressBar::new_spinner().with_style(style))
 }
 
 fn print_summary(search: &dyn RunningSearch, begun: Instant) {

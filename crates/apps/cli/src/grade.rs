@@ -11,7 +11,6 @@ use std::{
 };
 
 use anyhow::{Context, Result, anyhow, bail};
-use indicatif::ProgressBar;
 use quorum_files::{hand_ins::HandInFile, roster::ROSTER_BYTES_MAX};
 use quorum_kernel::Text;
 use quorum_lesson::{Lesson, prose::Prose};
@@ -163,7 +162,7 @@ fn grade_all(
     let (all, waiting) = (hand_ins.len(), Mutex::new(hand_ins.into_iter().enumerate()));
     let next = || waiting.lock().expect("no thread has failed").next();
     let (sender, results) = mpsc::channel();
-    let (bar, mut reported, mut graded) = (ProgressBar::new(all as u64), Instant::now(), Vec::new());
+    let (bar, mut reported, mut graded) = (crate::progress::count(all as u64, "files"), Instant::now(), Vec::new());
     let threads = if deadline.is_some() { 1 } else { thread::available_parallelism().map_or(1, usize::from) };
     thread::scope(|scope| {
         for sender in vec![sender; threads] {

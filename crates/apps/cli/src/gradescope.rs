@@ -19,7 +19,7 @@ use serde_json::Value;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
-use crate::{Outcome, lesson_source::LessonSource, node::project::hand_in_of, output, sources};
+use crate::{Outcome, lesson_source::LessonSource, node::project::hand_in_of, output, progress, sources};
 
 const SETUP: &str = include_str!("gradescope/setup.sh");
 /// What the setup of a lab adds.
@@ -73,7 +73,7 @@ pub fn autograder(Autograder { lesson, out, program }: Autograder) -> Result<Out
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in files {
         zip.start_file(name, SimpleFileOptions::default().unix_permissions(0o755))?;
-        zip.write_all(&content)?;
+        progress::during("Compressing", || zip.write_all(&content))?;
     }
     output::write(&out, zip.finish()?.get_ref())?;
     let points = lesson.steps.iter().filter(|step| step.is_graded()).count();

@@ -10,7 +10,7 @@ use quorum_kernel::Text;
 use quorum_scene::i18n::say;
 use serde_json::Value;
 
-use crate::{Outcome, sources};
+use crate::{Outcome, progress::during, sources};
 
 /// The format, for `--help`.
 pub const FORMAT: &str = r#"A history is Jepsen's list of events, in EDN or JSON, as one list or one event per line:
@@ -69,11 +69,13 @@ fn machine_parser() -> impl TypedValueParser<Value = Machine> {
 impl HistoryArgs {
     /// Reads the history, and checks whether each of its parts is linearizable.
     pub fn check(&self, steps: u64) -> Result<(HistoryFile, Vec<Part>)> {
-        let checked = HistoryFile::read(&sources::bytes(&self.file, BYTES_MAX)?, self.model).and_then(|mut file| {
-            self.initial.iter().for_each(|value| file.start_with(value));
-            let parts = file.check(steps)?;
-            Ok((file, parts))
-        });
+        let bytes = sources::bytes(&self.file, BYTES_MAX)?;
+        let checked =
+            during("Reading the history", move || HistoryFile::read(&{ bytes }, self.model)).and_then(|mut file| {
+                self.initial.iter().for_each(|value| file.start_with(value));
+                let parts = during(&format!("Ordering {} operations", file.calls.len()), || file.check(steps))?;
+                Ok((file, parts))
+            });
         checked.map_err(|why| anyhow!(say(&why))).with_context(|| self.file.display().to_string())
     }
 }

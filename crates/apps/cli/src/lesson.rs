@@ -17,7 +17,7 @@ use quorum_lesson::{
 use quorum_scene::i18n::{entries, say};
 use serde_json::json;
 
-use crate::{Outcome, lesson_source::LessonSource, output, puzzle_reports, sources};
+use crate::{Outcome, lesson_source::LessonSource, output, progress, puzzle_reports, sources};
 
 const GLOSSARY: &str = include_str!("../../../../lessons/glossary/en.json");
 /// The files of a new lesson. The guide offers the same ones for download.
@@ -116,8 +116,10 @@ fn check_on_all_cores(
         for _ in 0..thread::available_parallelism().map_or(1, usize::from).min(folders.len()) {
             thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, work)?;
         }
-        for (folder, result) in folders.iter().zip(results) {
-            report(folder, result.recv()??);
+        let line = progress::count(folders.len() as u64, "lessons");
+        for (folder, result) in line.wrap_iter(folders.iter().zip(results)) {
+            let findings = result.recv()??;
+            progress::hidden(|| report(folder, findings));
         }
         Ok(())
     })
@@ -143,13 +145,14 @@ pub fn stats(path: &Path, as_json: bool) -> Result<Outcome> {
     let lesson = Lesson::parse(&json).map_err(|fault| anyhow!(say(&fault.text())))?;
     let jobs = quorum_protocols::jobs();
     // A level's par only means something once it's proved.
-    if let Some(first) = lesson.is_game().then(|| jobs.check(&lesson)).into_iter().flatten().next() {
+    let faults = lesson.is_game().then(|| progress::during("Checking the lesson", || jobs.check(&lesson)));
+    if let Some(first) = faults.into_iter().flatten().next() {
         return Err(fault(first));
     }
     let stats = if lesson.runs_programs() {
         quorum_play::stats_of_steps(&lesson)
     } else {
-        jobs.stats(&lesson).map_err(fault)?
+        progress::during("Playing random games", || jobs.stats(&lesson)).map_err(fault)?
     };
     let share = |level: &LevelStats| f64::from(level.random_wins) / f64::from(Stats::RANDOM_GAMES);
     if as_json {

@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use crate::{
     Outcome,
     history_file::{FORMAT, HistoryArgs, nothing_to_check},
+    progress::during,
 };
 
 /// The maximum number of operations in a printed list, and of printed parts.
@@ -40,7 +41,7 @@ pub fn linearizable(args: &Linearizable) -> Result<Outcome> {
     }
     let verdict = verdict(&parts);
     if verdict == Verdict::Not {
-        file.check_remaining(&mut parts, args.steps);
+        during("Checking the other keys", || file.check_remaining(&mut parts, args.steps));
     }
     if args.json {
         println!("{}", serde_json::to_string_pretty(&as_json(&file, &parts, verdict))?);

@@ -18,6 +18,7 @@ mod node;
 mod output;
 mod predicates;
 mod problems;
+mod progress;
 mod protocols;
 mod puzzle_reports;
 mod record;

@@ -8,7 +8,7 @@ use quorum_isolation::{Anomaly, BadRead, Dependency, Edge, History, Kind, Level,
 use quorum_scene::i18n::say;
 use serde_json::{Value, json};
 
-use crate::{Outcome, history_file::nothing_to_check, sources};
+use crate::{Outcome, history_file::nothing_to_check, progress::during, sources};
 
 const FORMAT: &str = "A history is Jepsen's list of events, in EDN or JSON, as one list or one event per line:
 
@@ -38,8 +38,10 @@ pub struct Serializable {
 }
 
 pub fn serializable(args: &Serializable) -> Result<Outcome> {
-    let history = read_transactions(&sources::bytes(&args.file, BYTES_MAX)?);
-    let judged = history.and_then(|history| Ok((judge_transactions(&history, args.steps)?, history)));
+    let history =
+        during("Reading the history", || sources::bytes(&args.file, BYTES_MAX).map(|it| read_transactions(&it)))?;
+    let judge = |history: &History| during("Checking the levels", || judge_transactions(history, args.steps));
+    let judged = history.and_then(|history| Ok((judge(&history)?, history)));
     let (verdicts, history) =
         judged.map_err(|why| anyhow!(say(&why))).with_context(|| args.file.display().to_string())?;
     if !has_commits(&history) {

@@ -7,13 +7,16 @@ use quorum_checker::{SweepJob, SweepReport};
 use quorum_scene::i18n::say;
 use quorum_sim::Coverage;
 
-use crate::{Outcome, any_protocol};
+use crate::{Outcome, any_protocol, progress};
 
 pub fn sweep(protocol: &str, sweep: &SweepJob, out: &Path) -> Result<Outcome> {
     let count = sweep.seeds.end - sweep.seeds.start;
     let protocol = any_protocol::listed(protocol)?.info;
-    let SweepReport { first_bad, coverage } = sweep.run(protocol, None)?;
-    let Some(finding) = first_bad.and_then(|(choice, seed)| protocol.sweep_seed(&choice, seed)) else {
+    let line = progress::count(count, "seeds");
+    let SweepReport { first_bad, coverage } = sweep.run_reporting(protocol, None, &|| line.inc(1))?;
+    drop(line);
+    let shortened = |(choice, seed)| progress::during("Shortening the run", || protocol.sweep_seed(&choice, seed));
+    let Some(finding) = first_bad.and_then(shortened) else {
         println!("{count} seeds: every run stayed safe under faults, and made progress once they were healed");
         print_coverage(&coverage);
         return Ok(Outcome::Good);

@@ -5,6 +5,8 @@ use quorum_lesson::Lesson;
 use quorum_scene::i18n::say;
 use serde_json::{Value, json};
 
+use crate::progress::during;
+
 /// How many positions a level gets at most.
 const POSITIONS: usize = 24;
 
@@ -17,7 +19,7 @@ pub fn steps(json: &Value, tries: u64) -> Result<Vec<Value>> {
     let mut steps = json["steps"].as_array().cloned().unwrap_or_default();
     for (index, step) in lesson.steps.iter().enumerate() {
         let Some(level) = step.level().filter(|level| level.generator.is_some()) else { continue };
-        let positions = game.homework(board, index, POSITIONS, tries);
+        let positions = during(&format!("Generating {}", level.id), || game.homework(board, index, POSITIONS, tries));
         println!("level {}: {} positions", level.id, positions.len());
         let (own, others) = positions.split_first().with_context(|| {
             format!("no position was found for {}. Try more --runs, or more bugs in its generator", level.id)

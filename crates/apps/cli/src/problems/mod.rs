@@ -15,7 +15,7 @@ use quorum_kernel::{Members, NodeId, digest};
 use quorum_sim::saved::strict_json;
 use serde_json::{Value, json};
 
-use crate::{Outcome, output, sources};
+use crate::{Outcome, output, progress, sources};
 use attacks::{Attacks, DELAY_MS, Dice, LATE_MS, Plan, TAIL_MS, Target};
 use puzzles::Puzzles;
 use tasks::{moves, task};
@@ -54,7 +54,7 @@ pub fn write(folder: &Path, runs: u64, with_turns: bool, swap: &[NodeId]) -> Res
     } else if swap.is_empty() {
         from_attacks(&lesson, &scenario, runs, with_turns)?
     } else {
-        swaps::steps(&lesson, swap)?
+        progress::during("Swapping the nodes", || swaps::steps(&lesson, swap))?
     };
     lesson["steps"] = steps.into();
     output::rewrite(&file, lines(&lesson, 0) + "\n")?;
@@ -68,12 +68,13 @@ fn from_attacks(lesson: &Value, scenario: &quorum_sim::Scenario, runs: u64, with
 
     let attack = |&(bug, property): &(&str, &'static str)| {
         let target = Target { protocol: &protocol, scenario: scenario.clone(), property, requests };
-        let found = Attacks::on(target.with_bug(Some(bug)), runs);
+        let found = progress::during(&format!("Attacking {bug}"), || Attacks::on(target.with_bug(Some(bug)), runs));
         println!("{bug}: {} attacks", found.plans.len());
         found
     };
     let found = Vec::from_iter(bugs.iter().map(attack).filter(|found| !found.plans.is_empty()));
 
+    let _line = progress::line("Choosing the tasks");
     let mut steps = Vec::new();
     if with_turns {
         let template = Template { lesson, kind: "turn", common: json!({ "id": "your-turn", "graded": true }) };

@@ -38,7 +38,7 @@ impl Template<'_> {
 
     /// The step with the first task as its own, and the others as its variations. `None` if there are no others.
     pub fn step(&self, tasks: &[Value]) -> Option<Value> {
-        println!("step {}: {} tasks", self.common["id"], tasks.len());
+        crate::progress::hidden(|| println!("step {}: {} tasks", self.common["id"], tasks.len()));
         let (first, others) = tasks.split_first().filter(|(_, others)| !others.is_empty())?;
         let mut step = self.with(first);
         step[self.kind]["variations"] = others.into();
