@@ -82,12 +82,6 @@ impl Cluster {
     }
 }
 
-impl Default for Cluster {
-    fn default() -> Self {
-        Self::new()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -5,9 +5,9 @@
 //! don't predict performance on other machines.
 
 pub mod clock;
-pub mod cluster;
+mod cluster;
 #[cfg(feature = "raft-rs")]
-pub mod peer;
+mod peer;
 pub mod programmed;
 pub mod rates;
 pub mod recorded;

@@ -36,8 +36,7 @@ pub fn main() -> Result<()> {
         Some("engine") => {
             println!("A ratio of 1 or more meets the target.");
             show(&[rates_section("native", &rates::measure()), history_section(&history()?)]);
-            show(&[search_section(searched::measure()?), linear_section(), jobs::section()]);
-            show(&[languages::section()?]);
+            show(&[search_section(searched::measure()?), linear_section(), jobs::section(), languages::section()?]);
             print!("{}", output_of("quorum-bench-transactions")?);
             placed::print();
         }

@@ -103,12 +103,6 @@ impl Peer {
     }
 }
 
-impl Default for Peer {
-    fn default() -> Self {
-        Self::new()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -14,24 +14,6 @@ use crate::stateright_model::Peer;
 /// How many times each search runs. They take turns, and the fastest round counts.
 const ROUNDS: usize = 3;
 
-/// The model checker that runs a search.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Searcher {
-    /// Our checker.
-    Ours,
-    /// The `stateright` crate.
-    Theirs,
-}
-
-impl Searcher {
-    fn name(self) -> &'static str {
-        match self {
-            Searcher::Ours => "ours",
-            Searcher::Theirs => "stateright",
-        }
-    }
-}
-
 /// The size of a search, and the time and memory that it used.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct SearchStats {
@@ -65,25 +47,26 @@ fn space() -> Space<Raft> {
     Space::new(world, Budget::NONE.with(Fault::Fire, 2)).checking_all()
 }
 
-/// Searches once, in this process.
-pub fn search(searcher: Searcher, threads: usize) -> SearchStats {
+/// Searches once in this process, with `ours` or with `stateright`.
+pub fn search(searcher: &str, threads: usize) -> Result<SearchStats> {
     let before = resident_peak();
     let start = Instant::now();
     let (states, counted) = match searcher {
-        Searcher::Ours => {
+        "ours" => {
             let mut search = StateSearch::breadth_first(space(), Limits::default());
             let outcome = search.advance(usize::MAX, threads);
             assert!(matches!(outcome, Some(Outcome::Complete)), "{outcome:?}");
             (search.states().into(), search.bytes() as u64)
         }
-        Searcher::Theirs => {
+        "stateright" => {
             let checker = Peer(space()).checker().threads(threads).spawn_bfs().join();
             checker.assert_properties();
             (checker.unique_state_count() as u64, 0)
         }
+        _ => anyhow::bail!("the first argument must be ours or stateright"),
     };
     let seconds = start.elapsed().as_secs_f64();
-    SearchStats { states, seconds, counted, resident: resident_peak().saturating_sub(before) }
+    Ok(SearchStats { states, seconds, counted, resident: resident_peak().saturating_sub(before) })
 }
 
 /// This process's peak resident memory so far, in bytes. Returns 0 if the operating system doesn't report it.
@@ -100,11 +83,7 @@ pub fn main() -> Result<()> {
     let [searcher, threads] = &arguments[..] else {
         anyhow::bail!("usage: quorum-bench-search ours|stateright THREADS")
     };
-    let searcher = [Searcher::Ours, Searcher::Theirs].into_iter().find(|other| other.name() == searcher.as_str());
-    let stats = search(
-        searcher.context("the first argument must be ours or stateright")?,
-        threads.parse().context("THREADS must be a number")?,
-    );
+    let stats = search(searcher, threads.parse().context("THREADS must be a number")?)?;
     println!("{}", serde_json::to_string(&stats)?);
     Ok(())
 }
@@ -113,7 +92,7 @@ pub fn main() -> Result<()> {
 /// process, so that its resident memory can be measured.
 /// The results are ours and stateright's with one thread, and then with two.
 pub fn measure() -> Result<[SearchStats; 4]> {
-    let all = [(Searcher::Ours, 1), (Searcher::Theirs, 1), (Searcher::Ours, 2), (Searcher::Theirs, 2)];
+    let all = [("ours", 1), ("stateright", 1), ("ours", 2), ("stateright", 2)];
     let mut fastest: [Option<SearchStats>; 4] = [None; 4];
     for _ in 0..ROUNDS {
         for ((searcher, threads), best) in all.into_iter().zip(&mut fastest) {
@@ -127,9 +106,9 @@ pub fn measure() -> Result<[SearchStats; 4]> {
 }
 
 /// Runs `quorum-bench-search`, which is in the same folder as this program.
-fn search_in_subprocess(searcher: Searcher, threads: usize) -> Result<SearchStats> {
+fn search_in_subprocess(searcher: &str, threads: usize) -> Result<SearchStats> {
     let program = env::current_exe()?.with_file_name(format!("quorum-bench-search{}", env::consts::EXE_SUFFIX));
-    let output = Command::new(&program).args([searcher.name(), &threads.to_string()]).output();
+    let output = Command::new(&program).args([searcher, &threads.to_string()]).output();
     let output = output.with_context(|| format!("can't start {}. Run `cargo build` first", program.display()))?;
     serde_json::from_slice(&output.stdout).context("can't parse the output of quorum-bench-search")
 }
