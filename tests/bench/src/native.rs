@@ -7,7 +7,6 @@ use anyhow::{Context, Result, bail, ensure};
 use crate::{
     jobs, languages,
     linear::{self, Flaw, Shape},
-    placed,
     rates::{self, Rates},
     recorded::HistoryStats,
     searched::{self, SearchStats},
@@ -38,14 +37,12 @@ pub fn main() -> Result<()> {
             show(&[rates_section("native", &rates::measure()), history_section(&history()?)]);
             show(&[search_section(searched::measure()?), linear_section(), jobs::section(), languages::section()?]);
             print!("{}", output_of("quorum-bench-transactions")?);
-            placed::print();
         }
         Some("page") => {
             let native = searched::measure()?[0].states_per_second();
             show(&[rates_section("wasm in Chromium", &web::rates()), worker_section(native, web::search())]);
         }
-        Some("placements") => placed::print(),
-        _ => bail!("usage: cargo xtask bench [engine | page | placements]"),
+        _ => bail!("usage: cargo xtask bench [engine | page]"),
     }
     Ok(())
 }

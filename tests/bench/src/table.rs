@@ -9,8 +9,6 @@ pub enum Relation {
     AtLeast,
     /// At most the target.
     AtMost,
-    /// Close to the target, within this relative tolerance. This is for values that are subject to chance.
-    About(f64),
 }
 
 /// One measurement and its target.
@@ -39,21 +37,17 @@ impl Row {
         Self { relation: Relation::AtLeast, ..Self::at_most(label, unit, target, measured) }
     }
 
-    /// How many times better the measurement is than the target, so 1 or more is good. For `About`, it's the
-    /// measurement divided by the target.
+    /// How many times better the measurement is than the target, so 1 or more is good.
     pub fn ratio(&self) -> Option<f64> {
         Some(match self.relation {
-            Relation::AtLeast | Relation::About(_) => self.measured / self.target?,
+            Relation::AtLeast => self.measured / self.target?,
             Relation::AtMost => self.target? / self.measured,
         })
     }
 
     /// Whether the measurement meets the target.
     pub fn met(&self) -> bool {
-        self.ratio().is_some_and(|ratio| match self.relation {
-            Relation::AtLeast | Relation::AtMost => ratio >= 1.0,
-            Relation::About(share) => (ratio - 1.0).abs() <= share,
-        })
+        self.ratio().is_some_and(|ratio| ratio >= 1.0)
     }
 }
 
@@ -77,7 +71,6 @@ pub fn print(sections: &[Section]) -> String {
             let sign = match row.relation {
                 Relation::AtLeast => "≥",
                 Relation::AtMost => "≤",
-                Relation::About(_) => "≈",
             };
             let target = row.target.map(|target| format!("{sign} {}", number(target))).unwrap_or_default();
             let verdict = if row.met() { "" } else { "  missed" };
@@ -125,11 +118,6 @@ mod tests {
         let row = |relation, measured| Row { relation, ..Row::at_most("", "", 10.0, measured) };
         assert_eq!(row(Relation::AtLeast, 20.0).ratio(), Some(2.0));
         assert_eq!(row(Relation::AtMost, 20.0).ratio(), Some(0.5));
-        assert!(
-            row(Relation::About(0.2), 11.9).met()
-                && !row(Relation::About(0.2), 12.1).met()
-                && !row(Relation::About(0.2), 7.9).met()
-        );
         let missed = print(&[Section { title: String::new(), rows: vec![row(Relation::AtMost, 20.0)] }]);
         assert!(missed.contains("missed"), "{missed}");
         let alone = print(&[Section { title: String::new(), rows: vec![Row::at_most("", "", None, 20.0)] }]);

@@ -9,8 +9,8 @@ use std::process::Command;
 
 /// The package with the benchmark.
 const BENCH: &str = "quorum-bench";
-/// Cargo's options for the benchmark. Its features add the libraries that it compares with.
-const FEATURES: [&str; 4] = ["--package", BENCH, "--features", "raft-rs,placements"];
+/// Cargo's options for the benchmark. Its feature adds a library that it compares with.
+const FEATURES: [&str; 4] = ["--package", BENCH, "--features", "raft-rs"];
 const TARGET: &str = "wasm32-unknown-unknown";
 /// A page that runs the benchmark's wasm, which writes its results into the page.
 const PAGE: &str = "<!doctype html><title>Rates in wasm</title><link rel=icon href=data:,><body><script type=module>
@@ -28,8 +28,7 @@ pub fn bench(project: &Project, options: Vec<OsString>) -> Result<()> {
         match part.to_str() {
             Some("engine") => crate::languages::install(project)?,
             Some("page") => measure_site(project, &mut command)?,
-            Some("placements") => {}
-            _ => bail!("`bench` has no part {part:?}. Choose `engine`, `page` or `placements`"),
+            _ => bail!("`bench` has no part {part:?}. Choose `engine` or `page`"),
         }
         tools::for_compiling(project)?;
         // Build all of its programs, because one starts the other.
