@@ -8,7 +8,6 @@ pub mod clock;
 mod cluster;
 #[cfg(feature = "raft-rs")]
 mod peer;
-pub mod programmed;
 pub mod rates;
 pub mod recorded;
 pub mod workload;

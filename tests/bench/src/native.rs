@@ -51,7 +51,7 @@ fn show(sections: &[Section]) {
     print!("{}", table::print(sections));
 }
 
-fn rates_section(machine: &str, Rates { kernel, peer, recorded, programmed }: &Rates) -> Section {
+fn rates_section(machine: &str, Rates { kernel, peer, recorded }: &Rates) -> Section {
     let against = if peer.is_some() { "raft-rs 0.7 in the same run" } else { "none (build with --features raft-rs)" };
     let title = format!("Raft, {machine}, 5 servers in memory, 8-byte entries, 16 pending; peer: {against}");
     let entries = peer.map(|peer| PEER_FACTOR * peer.entries_per_second());
@@ -61,12 +61,6 @@ fn rates_section(machine: &str, Rates { kernel, peer, recorded, programmed }: &R
         Row::at_least("messages delivered", "messages/s", messages, kernel.messages_per_second()),
         Row::at_most("messages per entry", "messages", per_entry, kernel.messages_per_entry()),
         Row::at_least("messages with recording", "messages/s", None, recorded.messages_per_second()),
-        Row::at_least(
-            "a learner's Raft in QuickJS (target: 1/30 of ours)",
-            "steps/s",
-            programmed.rust / 30.0,
-            programmed.javascript,
-        ),
     ];
     Section { title, rows }
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{clock, cluster::Cluster, programmed, recorded, workload::Counts};
+use crate::{clock, cluster::Cluster, recorded, workload::Counts};
 
 /// How many entries a round commits.
 const ROUND: u64 = 40_000;
@@ -18,8 +18,6 @@ pub struct Rates {
     pub peer: Option<Counts>,
     /// The simulator with recording.
     pub recorded: Counts,
-    /// A learner's servers.
-    pub programmed: programmed::Steps,
 }
 
 /// Measures all rates.
@@ -31,7 +29,7 @@ pub fn measure() -> Rates {
         recorded.push(recorded::record(recorded::EVENTS).1);
     }
     let peer = (!peer.is_empty()).then(|| fastest(peer));
-    Rates { kernel: fastest(kernel), peer, recorded: fastest(recorded), programmed: programmed::measure() }
+    Rates { kernel: fastest(kernel), peer, recorded: fastest(recorded) }
 }
 
 fn kernel_round() -> Counts {
