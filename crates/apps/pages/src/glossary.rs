@@ -1,6 +1,6 @@
 //! The glossary's page.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use quorum_lesson::Term;
 
 use crate::{
@@ -28,7 +28,7 @@ pub fn page(course: &Course) -> Page {
     Page { path: "glossary/".to_owned(), head: head(&title, &about), body: body.into(), files, ..Page::default() }
 }
 
-fn entry(course: &Course, term: &Term) -> Markup {
+fn entry(course: &Course, term: &Term) -> Html {
     html! {
         div id=(term.id) {
             dt { (term.term) }

@@ -3,7 +3,7 @@
 //! The site has the guide's parts on one page, and each page's Markdown in `lessons/`, because people link to both.
 
 use anyhow::{Context, Result};
-use maud::{PreEscaped, html};
+use maud::{Html, html};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
 use crate::{
@@ -30,7 +30,7 @@ pub fn pages() -> Result<Vec<Page>> {
         let markdown = published(file)?;
         let title = markdown.lines().next().unwrap_or_default().trim_start_matches("# ");
         let body = html! {
-            div.notice { (header("../", None)) main.guide.prose lang=(language) { (PreEscaped(to_html(&markdown))) } }
+            div.notice { (header("../", None)) main.guide.prose lang=(language) { (Html::from_already_escaped(to_html(&markdown))) } }
         };
         let head = head(title, &t!("instructors-about"));
         let generated = [(format!("lessons/{file}"), markdown)].into();

@@ -1,6 +1,6 @@
 //! The start page.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use quorum_lesson::{Summary, Track, Unit, UnitMap, portions, prose::plain};
 use quorum_protocol_list::board_of;
 use quorum_scene::{Text, i18n::known};
@@ -45,7 +45,7 @@ pub fn page(course: &Course) -> anyhow::Result<Page> {
     })
 }
 
-fn hero(course: &Course) -> Markup {
+fn hero(course: &Course) -> Html {
     html! {
         section.hero {
             h1 { (t!("hero-title")) }
@@ -71,7 +71,7 @@ fn hero(course: &Course) -> Markup {
 }
 
 /// Empty for a track that isn't a route.
-fn route(course: &Course, Track { id, lessons, days }: &Track) -> Markup {
+fn route(course: &Course, Track { id, lessons, days }: &Track) -> Html {
     let summaries = Vec::from_iter(course.find(lessons).map(|text| Summary::of(&text.lesson, &text.prose)));
     html! {
         @if let Some(days) = days {
@@ -84,7 +84,7 @@ fn route(course: &Course, Track { id, lessons, days }: &Track) -> Markup {
     }
 }
 
-fn cards(course: &Course, class: &str, lessons: &[String], title: &str, about: &str) -> Markup {
+fn cards(course: &Course, class: &str, lessons: &[String], title: &str, about: &str) -> Html {
     html! {
         @if !lessons.is_empty() {
             section.sec {
@@ -108,7 +108,7 @@ fn cards(course: &Course, class: &str, lessons: &[String], title: &str, about: &
 }
 
 /// The map as a newcomer sees it.
-fn journey(course: &Course) -> Markup {
+fn journey(course: &Course) -> Html {
     let summaries: Vec<Summary> = course.offered().map(|text| Summary::of(&text.lesson, &text.prose)).collect();
     let (units, map) = (&course.curriculum.units, UnitMap::new(&course.curriculum, &Vec::from_iter(&summaries)));
     html! {
@@ -135,7 +135,7 @@ fn title(Unit { id, .. }: &Unit) -> String {
     known(&Text::new(format!("unit-{id}"))).unwrap_or_else(|| id.clone())
 }
 
-fn unit(course: &Course, listed: &Unit, is_open: bool) -> Markup {
+fn unit(course: &Course, listed: &Unit, is_open: bool) -> Html {
     let lessons = Vec::from_iter(course.find(&listed.lessons).filter(|it| course.curriculum.is_offered(&it.lesson.id)));
     html! {
         section.unit hidden[!is_open] {
@@ -151,14 +151,14 @@ fn unit(course: &Course, listed: &Unit, is_open: bool) -> Markup {
     }
 }
 
-fn picture(name: Option<&str>) -> Markup {
+fn picture(name: Option<&str>) -> Html {
     html! { svg.art viewBox="0 0 48 48" aria-hidden="true" { use href={ "#p-" (name.unwrap_or("book")) } {} } }
 }
 
-fn link(text: &LessonText) -> Markup {
+fn link(text: &LessonText) -> Html {
     html! { a href=(text.path()) { (text.prose.title) } }
 }
 
-fn minutes(text: &LessonText) -> Markup {
+fn minutes(text: &LessonText) -> Html {
     html! { p.m { (t!("map-minutes", n = text.lesson.minutes, game = u32::from(text.lesson.is_game()))) } }
 }

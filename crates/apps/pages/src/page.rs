@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Serialize;
 
 #[derive(Default, Serialize)]
@@ -45,12 +45,12 @@ pub fn head(title: &str, description: &str) -> String {
 }
 
 /// The bar at the top. `root` leads to the start page, and `crumb` is the page's name with a detail.
-pub fn header(root: &str, crumb: Option<(&str, &str)>) -> Markup {
+pub fn header(root: &str, crumb: Option<(&str, &str)>) -> Html {
     header_with(root, crumb, &html! {})
 }
 
 /// The same with the page's own links.
-pub fn header_with(root: &str, crumb: Option<(&str, &str)>, links: &Markup) -> Markup {
+pub fn header_with(root: &str, crumb: Option<(&str, &str)>, links: &Html) -> Html {
     html! {
         header.top {
             a.brand href=(root) {
@@ -69,7 +69,7 @@ pub fn header_with(root: &str, crumb: Option<(&str, &str)>, links: &Markup) -> M
 }
 
 /// The site search's input.
-pub fn search_field() -> Markup {
+pub fn search_field() -> Html {
     html! {
         label.site-search {
             (icon("search"))
@@ -79,6 +79,6 @@ pub fn search_field() -> Markup {
     }
 }
 
-pub fn icon(name: &str) -> Markup {
+pub fn icon(name: &str) -> Html {
     html! { svg.i viewBox="0 0 16 16" aria-hidden="true" { use href={ "#i-" (name) } {} } }
 }

@@ -1,10 +1,10 @@
 //! A lesson's text as HTML, for the lesson's own page.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use quorum_lesson::prose::{Block, Inline};
 use quorum_scene::i18n::name;
 
-pub fn blocks(content: &[Block]) -> Markup {
+pub fn blocks(content: &[Block]) -> Html {
     html! {
         @for block in content {
             @match block {
@@ -18,7 +18,7 @@ pub fn blocks(content: &[Block]) -> Markup {
     }
 }
 
-pub fn inlines(line: &[Inline]) -> Markup {
+pub fn inlines(line: &[Inline]) -> Html {
     html! {
         @for inline in line {
             @match inline {
@@ -44,7 +44,7 @@ mod tests {
         let text = vec![Inline::Text("<script>".to_owned())];
         let link = Inline::Link { href: "https://a.b/\" onclick=\"c".to_owned(), text };
         assert_eq!(
-            blocks(&[Block::Paragraph(vec![link])]).0,
+            blocks(&[Block::Paragraph(vec![link])]).into_string(),
             r#"<p><a href="https://a.b/&quot; onclick=&quot;c" rel="noreferrer">&lt;script&gt;</a></p>"#
         );
     }

@@ -4,7 +4,7 @@
 use std::{collections::BTreeMap, iter::once};
 
 use anyhow::{Context, Result, bail};
-use maud::{Markup, html};
+use maud::{Html, html};
 use pulldown_cmark::{Event, Parser};
 use serde::Deserialize;
 
@@ -112,7 +112,7 @@ impl Chapter {
     }
 
     /// Its anchors start with `prefix`, so that several chapters fit on one page.
-    pub fn article(&self, course: &Course, prefix: &str) -> Result<Markup> {
+    pub fn article(&self, course: &Course, prefix: &str) -> Result<Html> {
         let lessons = course.offered().filter(|text| text.lesson.scenario.protocol == self.id);
         let lessons = lessons.filter_map(|text| text.summary(self.language));
         Ok(html! {
@@ -140,7 +140,7 @@ impl Chapter {
         })
     }
 
-    fn draw(&self, block: &Block, prefix: &str) -> Result<Markup> {
+    fn draw(&self, block: &Block, prefix: &str) -> Result<Html> {
         let sheet = &self.runs.sheet;
         Ok(match block {
             Block::Markdown(text) => to_html(text, prefix),
@@ -160,7 +160,7 @@ impl Chapter {
     }
 
     /// The content of that page, if the chapter has pseudocode that leads to it.
-    pub fn code(&self) -> Result<Option<Markup>> {
+    pub fn code(&self) -> Result<Option<Html>> {
         for block in self.sections.iter().flat_map(|section| &section.blocks) {
             if let Block::Pseudocode(pseudocode) = block {
                 let back = html! { a href={ "../" (self.id) "/#algorithm" } { (t!("chapters-code-back")) } };

@@ -1,6 +1,6 @@
 //! Divides a section's Markdown into text, figures and pseudocode, and turns the text into HTML.
 
-use maud::{Markup, PreEscaped};
+use maud::Html;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
 use super::pseudocode::{FENCE, Pseudocode};
@@ -57,7 +57,7 @@ fn caption(line: &str) -> Option<&str> {
 }
 
 /// The chapter's own anchors start with `prefix`.
-pub fn to_html(markdown: &str, prefix: &str) -> Markup {
+pub fn to_html(markdown: &str, prefix: &str) -> Html {
     let events = Parser::new_ext(markdown, Options::ENABLE_TABLES).map(|event| match event {
         Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
             Event::Start(Tag::Link { link_type, dest_url: address(&dest_url, prefix).into(), title, id })
@@ -67,7 +67,7 @@ pub fn to_html(markdown: &str, prefix: &str) -> Markup {
     });
     let mut html = String::new();
     pulldown_cmark::html::push_html(&mut html, events);
-    PreEscaped(html)
+    Html::from_already_escaped(html)
 }
 
 /// A link to the text of a chapter or a lesson opens its page.

@@ -1,6 +1,6 @@
 //! A chapter's figure: a sequence diagram for each frame of a real run. The tests write its data.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use quorum_scene::{Text, i18n::say};
 use serde::Deserialize;
 
@@ -21,7 +21,7 @@ pub struct Words<'a> {
     pub name: &'a str,
     pub title: Option<&'a str>,
     /// One for each frame.
-    pub captions: Vec<Markup>,
+    pub captions: Vec<Html>,
 }
 
 #[derive(Deserialize)]
@@ -62,7 +62,7 @@ struct Node {
 
 impl Figure {
     /// The page's script shows one frame at a time, on the stage. Without it, and on paper, the diagrams follow each other.
-    pub fn draw(&self, words: &Words<'_>, sheet: &Sheet, prefix: &str) -> Markup {
+    pub fn draw(&self, words: &Words<'_>, sheet: &Sheet, prefix: &str) -> Html {
         let ends = Vec::from_iter(self.ends.iter().map(u32::to_string)).join(" ");
         let stage_title = words.title.map_or_else(|| t!("stage"), str::to_owned);
         html! {
@@ -92,14 +92,14 @@ impl Figure {
 }
 
 impl Frame {
-    fn fired(&self, sheet: &Sheet, prefix: &str) -> Markup {
+    fn fired(&self, sheet: &Sheet, prefix: &str) -> Html {
         let has_fired = |id: &&String| self.rows.iter().any(|row| row.rules.contains(id));
         html! {
             p.fired { @if sheet.rules.iter().any(|id| has_fired(&id)) { (t!("chapters-fired")) " " } @for id in sheet.rules.iter().filter(has_fired) { a href={ "#" (prefix) "rule-" (id) } { (sheet.title(id)) } " " } }
         }
     }
 
-    fn draw(&self) -> Markup {
+    fn draw(&self) -> Html {
         let lanes = self.nodes.len();
         html! {
             // It scrolls if it's higher than the stage.
@@ -117,7 +117,7 @@ impl Frame {
         }
     }
 
-    fn event(&self, row: &Row) -> Markup {
+    fn event(&self, row: &Row) -> Html {
         let lane = |id: &str| self.nodes.iter().position(|node| node.node == id).unwrap_or(0);
         let to = lane(&row.node);
         let Some(Message { from, label, tone, lost }) = &row.message else {
@@ -132,12 +132,12 @@ impl Frame {
 }
 
 impl Node {
-    fn draw(&self) -> Markup {
+    fn draw(&self) -> Html {
         let tone = if self.icon.is_some() { &self.tone } else { "down" };
         html! { div.{ "tone-" (tone) } { span.face { (icon(self.icon.as_deref().unwrap_or("power"))) } b { (self.node) } } }
     }
 
-    fn state(&self) -> Markup {
+    fn state(&self) -> Html {
         html! {
             div {
                 span.sr { (self.node) }

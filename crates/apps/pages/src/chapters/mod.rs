@@ -14,7 +14,7 @@ use std::{
 };
 
 use anyhow::{Context, Result};
-use maud::{DOCTYPE, Markup, PreEscaped, html};
+use maud::{DOCTYPE, Html, html};
 use quorum_scene::i18n::{Catalog, Direction, ENGLISH, set_language};
 
 use crate::{
@@ -81,7 +81,7 @@ fn background() -> Result<BTreeSet<String>> {
     Ok(ids)
 }
 
-fn index(chapters: &[Chapter]) -> Markup {
+fn index(chapters: &[Chapter]) -> Html {
     html! {
         h1 { (t!("chapters")) }
         p.lede { (t!("chapters-about")) " " a href=(ALL) { (t!("chapters-all")) } }
@@ -92,7 +92,7 @@ fn index(chapters: &[Chapter]) -> Markup {
 }
 
 /// The address and the whole document of a page at `path` below the language's folder.
-fn page(language: &str, path: &str, (title, summary): (&str, &str), main: &Markup) -> Result<(String, String)> {
+fn page(language: &str, path: &str, (title, summary): (&str, &str), main: &Html) -> Result<(String, String)> {
     let root = "../".repeat(1 + path.matches('/').count());
     let body = html! {
         header {
@@ -114,12 +114,12 @@ fn page(language: &str, path: &str, (title, summary): (&str, &str), main: &Marku
             head {
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width, initial-scale=1";
-                (PreEscaped(head(title, summary)))
+                (Html::from_already_escaped(head(title, summary)))
                 link rel="icon" href={ (root) "icon.svg" } type="image/svg+xml";
-                style { (PreEscaped(styles.replace("\r\n", "\n"))) }
-                script { (PreEscaped(read("www/chapters/chapters.js")?.replace("\r\n", "\n"))) }
+                style { (Html::from_already_escaped(styles.replace("\r\n", "\n"))) }
+                script { (Html::from_already_escaped(read("www/chapters/chapters.js")?.replace("\r\n", "\n"))) }
             }
-            body { svg.sprite aria-hidden="true" { defs { (PreEscaped(icons(&body.0)?)) } } (body) }
+            body { svg.sprite aria-hidden="true" { defs { (Html::from_already_escaped(icons(&body.clone().into_string())?)) } } (body) }
         }
     };
     Ok((folder(language) + path, document.into()))

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, fs, path::Path};
 
 use anyhow::{Context, Result, ensure};
-use maud::{Markup, html};
+use maud::{Html, html};
 use quorum_scene::source::function_around;
 
 use super::sheet::Sheet;
@@ -37,7 +37,7 @@ impl Pseudocode {
     }
 
     /// `code` is the address of the page with the real code.
-    pub fn draw(&self, sheet: &Sheet, prefix: &str, code: &str) -> Markup {
+    pub fn draw(&self, sheet: &Sheet, prefix: &str, code: &str) -> Html {
         html! {
             div.pseudocode {
                 @for part in &self.parts {
@@ -58,14 +58,14 @@ impl Pseudocode {
     }
 
     /// Each rule with the functions that follow it. `back` is the link to the pseudocode.
-    pub fn code(&self, sheet: &Sheet, back: &Markup) -> Result<Markup> {
+    pub fn code(&self, sheet: &Sheet, back: &Html) -> Result<Html> {
         let mut files = BTreeMap::new();
         for source in &self.sources {
             read_rust(&format!("crates/protocols/{source}"), &mut files)?;
         }
         let mut sections = Vec::new();
         for id in &sheet.rules {
-            let listings: Vec<Markup> = files.iter().flat_map(|(path, source)| listings(path, source, id)).collect();
+            let listings: Vec<Html> = files.iter().flat_map(|(path, source)| listings(path, source, id)).collect();
             ensure!(!listings.is_empty(), "no handler in {:?} names the rule “{id}”", self.sources);
             sections.push(html! {
                 section id=(id) { h2 { (sheet.title(id)) } p { (sheet.about(id)) " " (back) } @for listing in listings { (listing) } }
@@ -76,14 +76,14 @@ impl Pseudocode {
 }
 
 /// A line keeps its indentation when it wraps, and its comment is gray.
-fn draw_line(line: &str) -> Markup {
+fn draw_line(line: &str) -> Html {
     let words = line.trim_start();
     let (words, comment) = words.split_at(words.find("//").unwrap_or(words.len()));
     html! { span style={ "--indent:" (line.len() - line.trim_start().len()) } { (words) i { (comment) } "\n" } }
 }
 
 /// The functions of a file that name a rule, with those lines marked. The file's functions that do the rule's work follow.
-fn listings(path: &str, source: &str, rule: &str) -> Vec<Markup> {
+fn listings(path: &str, source: &str, rule: &str) -> Vec<Html> {
     let lines: Vec<&str> = source.lines().collect();
     let names_rule = |index: usize| lines[index].contains(".rule(") && lines[index].contains(&format!("\"{rule}\""));
     let marks: Vec<usize> = (0..lines.len()).filter(|index| names_rule(*index)).collect();
@@ -143,7 +143,7 @@ mod tests {
     fn a_rule_has_the_methods_that_it_calls_but_not_those_of_the_next_rule() {
         let source = "fn handle() {\n    fx.rule(\"vote\");\n    self.save();\n    fx.rule(\"win\");\n    self.lead();\n}\n\
                       fn save() {\n}\nfn lead() {\n}";
-        let code = |rule| listings("a.rs", source, rule).into_iter().map(Markup::into_string).collect::<String>();
+        let code = |rule| listings("a.rs", source, rule).into_iter().map(Html::into_string).collect::<String>();
         assert!(code("vote").contains("fn save(") && !code("vote").contains("fn lead("));
         assert!(code("win").contains("fn lead(") && !code("win").contains("fn save("));
         assert_eq!(code("commit"), "");

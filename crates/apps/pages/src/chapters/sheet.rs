@@ -1,6 +1,6 @@
 //! A protocol's rule sheet, in the words of its own text.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use quorum_scene::{Text, i18n::say};
 use serde::Deserialize;
 
@@ -26,7 +26,7 @@ impl Sheet {
         self.text(&format!("rule-{id}-about"))
     }
 
-    pub fn draw(&self, prefix: &str) -> Markup {
+    pub fn draw(&self, prefix: &str) -> Html {
         html! {
             div.sheet {
                 p { (self.text("rules-state")) }
