@@ -27,7 +27,7 @@ fn a_win_opens_as_a_diagram_and_as_a_challenge_that_gives_nothing_away(page: &Pa
     page.click("[data-action=diagram]");
     page.read(".sequence", "AppendEntries(1, Ada)");
     page.read(".sequence mark", "Seat 1 is sold twice!");
-    page.see(".events .held");
+    page.see(".holdings .held");
     page.must_be_accessible("a diagram");
     page.press("Escape");
 

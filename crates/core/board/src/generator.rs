@@ -22,7 +22,7 @@ const REASONS: usize = 4;
 /// One in this many positions can't be won.
 const IMPOSSIBLE_EVERY: u64 = 4;
 /// How many positions are tried for one practice level.
-const PRACTICE_TRIES: u64 = 300;
+const PRACTICE_TRIES: u64 = 600;
 /// How many of those are for one that can't be won, if that's wanted. Each can take a search per option.
 const IMPOSSIBLE_TRIES: u64 = 40;
 /// How many positions are tried for a mistake that comes back, and among how many good ones it chooses.

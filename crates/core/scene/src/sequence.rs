@@ -7,10 +7,7 @@ use quorum_board::{
 };
 use quorum_kernel::{NodeId, Text};
 
-use crate::{
-    Holdings,
-    i18n::{own_name, say},
-};
+use crate::i18n::{own_name, say};
 
 /// Why an event matters, from the least reason to the greatest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,8 +67,6 @@ pub struct SequenceRow {
     pub request: Option<Text>,
     /// How often it happens in a row, as a retry or a clock's tick does.
     pub count: usize,
-    /// The board afterwards, if the event has changed its server's log.
-    pub logged: Option<Table>,
     /// The last thing that a node says about it.
     pub remark: Option<Remark>,
 }
@@ -168,7 +163,6 @@ impl SequenceRow {
             waits_since: None,
             request: step.request.clone(),
             count: 1,
-            logged: step.table.clone().filter(|after| changes_log(trace, index, after)),
             remark: refusal(step).or_else(|| step.remarks.last().cloned()),
         }
     }
@@ -195,16 +189,6 @@ impl SequenceRow {
 
 fn last_table(trace: &Trace) -> &Table {
     trace.steps.iter().rev().find_map(|step| step.table.as_ref()).unwrap_or(&trace.opening)
-}
-
-/// Only entries with a term or a round count as a log.
-fn changes_log(trace: &Trace, index: usize, after: &Table) -> bool {
-    let Place::Node(node) = trace.steps[index].place else { return false };
-    let before = trace.steps[..index].iter().rev().find_map(|step| step.table.as_ref()).unwrap_or(&trace.opening);
-    let entries = |table| {
-        Holdings::of(table, node, &[]).values.into_iter().filter_map(|it| it.token.filter(|it| it.era.is_some()))
-    };
-    !node.is_client() && entries(before).ne(entries(after))
 }
 
 /// If a step's letter is a reply: the index of the step in which the letter that it answers has arrived.

@@ -1,7 +1,5 @@
 //! A win as a few moments, each with what everybody holds by then. The Raft paper draws its Figure 8 like this.
 
-use core::cmp::Reverse;
-
 use quorum_board::{
     frame::Verb,
     table::{Remark, Table},
@@ -77,10 +75,11 @@ impl<'a> Moment<'a> {
 
     /// The most telling remarks, in order, each with everybody who says it. A node has at most one.
     pub fn captions(&self) -> Vec<(Vec<NodeId>, &'a Remark)> {
-        let mut ranked = Vec::from_iter(self.remarks.iter().zip(0..).map(|((weight, it), at)| (*weight, at, *it)));
-        ranked[..].compact_sort_by_key(|(weight, at, _)| Reverse((*weight, *at)));
+        let mut ranked = Vec::from_iter(0..self.remarks.len());
+        ranked[..].compact_sort_by_key(|at| self.remarks[*at].0);
         let mut captions = Vec::<(usize, Vec<NodeId>, &Remark)>::new();
-        for (_, at, remark) in ranked {
+        for at in ranked.into_iter().rev() {
+            let remark = self.remarks[at].1;
             if captions.iter().any(|(_, speakers, _)| speakers.contains(&remark.node)) {
                 continue;
             }

@@ -118,7 +118,7 @@ impl<'a> Builder<'a> {
         sizes.push(("search", size(&[format!("{programs}site-search")])));
         sizes.push(("stage-export", size(&[format!("{programs}stage-export")])));
         let loader = site.0.get(&format!("{programs}{ON_DEMAND}/loader.js")).map(|js| String::from_utf8_lossy(js));
-        for part in ["details", "sandbox", "extras", "revision", "tools"] {
+        for part in ["details", "sandbox", "extras", "revision", "route", "tools"] {
             let files = budget::files_on_demand(loader.as_deref().unwrap_or_default(), part);
             sizes.push((part, size(&Vec::from_iter(files.map(|file| format!("{programs}{ON_DEMAND}/{file}."))))));
         }

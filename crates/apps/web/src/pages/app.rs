@@ -66,7 +66,7 @@ fn page_of(route: &Route, query: &Query, renames: u32, files: &Files) -> Html {
         }
         Route::Track(id) => page(
             &key,
-            on_demand!(revision, id: String => html! { <Styled file="revision.css"><RoutePage {id} /></Styled> }),
+            on_demand!(route, id: String => html! { <Styled file="revision.css"><RoutePage {id} /></Styled> }),
         ),
         Route::Glossary(term) => {
             page("glossary", on_demand!(extras, term: Option<String> => html! { <GlossaryPage {term} /> }))

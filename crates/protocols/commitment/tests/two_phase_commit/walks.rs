@@ -1,7 +1,7 @@
 //! Random walks, and then progress once all faults are healed.
 
-use quorum_commitment::two_phase_commit::{COORDINATOR, State, TwoPhaseCommit};
-use quorum_kernel::Action;
+use quorum_commitment::two_phase_commit::{COORDINATOR, Message, State, TwoPhaseCommit};
+use quorum_kernel::{Action, Step};
 use quorum_testing::{
     random::Random,
     walks::{Walks, weight},
@@ -18,6 +18,10 @@ const WALKS: Walks<TwoPhaseCommit> = Walks {
     torn_steps: Some(12),
     weight: &|world, action| match action {
         Action::Duplicate { .. } => usize::from(world.config().forces_no),
+        // In every other boot, an audit's letters are slow, so that a whole transfer can overtake it.
+        Action::Step(Step::Deliver { message: Message::Read(tx), .. }) if tx.boot % 2 == 1 => {
+            weight(action).div_ceil(8)
+        }
         action => weight(action),
     },
 };

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// A run's ID, and what happens in it.
-pub type Runs = Rc<[(String, Trace)]>;
+pub type Runs = Rc<Vec<(String, Trace)>>;
 
 /// Plays the runs of all of a game's operations.
 pub async fn play_runs(program: &BoardProgram, lesson: &Lesson) -> Result<Runs, Text> {

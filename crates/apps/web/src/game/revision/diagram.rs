@@ -23,10 +23,10 @@ const ROWS_MAX: usize = 40;
 
 /// A win, with [one diagram](Sequence::of_attack) for each world.
 pub fn attack(traces: &[Trace], goal: &Html, rule: Option<&str>) -> Html {
-    each_world(traces, |trace| draw(&Sequence::of_attack(trace, rule, ROWS_MAX), goal))
+    each_world(traces, &|trace| draw(&Sequence::of_attack(trace, rule, ROWS_MAX), goal))
 }
 
-pub fn each_world(traces: &[Trace], draw: impl Fn(&Trace) -> Html) -> Html {
+pub fn each_world(traces: &[Trace], draw: &dyn Fn(&Trace) -> Html) -> Html {
     let world = |(number, trace): (u32, &Trace)| {
         html! { <>if traces.len() > 1 { <h4>{ t!("board-world", number = number) }</h4> }{ draw(trace) }</> }
     };
@@ -51,7 +51,7 @@ pub fn draw(sequence: &Sequence, goal: &Html) -> Html {
             <div class="holdings">{ for lanes.iter().map(|node| holder(*node, before, settled, true)) }</div>
             <div class="events" role="list">
                 <>{ for (0..lanes.len()).map(line) }</>
-                <>{ for (0..rows.len()).map(|index| event(sequence, index, settled, goal)) }</>
+                <>{ for (0..rows.len()).map(|index| event(sequence, index, goal)) }</>
             </div>
             <div class="holdings">{ for lanes.iter().map(|node| holder(*node, after, settled, false)) }</div>
             <figcaption>{ for has_waited.then(|| t!("revision-waits")) }{ " " }{ for is_abridged.then(|| t!("revision-abridged")) }</figcaption>
@@ -89,7 +89,7 @@ fn held(Held { token, round, is_final }: &Held<'_>) -> Html {
 }
 
 /// An event has two rows: its label on its arrow, and below that what its node says.
-fn event(sequence: &Sequence, index: usize, settled: &[u32], goal: &Html) -> Html {
+fn event(sequence: &Sequence, index: usize, goal: &Html) -> Html {
     let (row, columns) = (&sequence.rows[index], 2 * sequence.lanes.len());
     let line_of = |node: NodeId| sequence.lanes.iter().position(|own| *own == node).map_or(0, |lane| 2 * lane + 1);
     let (from, to) = match (&row.letter, &row.place) {
@@ -105,7 +105,6 @@ fn event(sequence: &Sequence, index: usize, settled: &[u32], goal: &Html) -> Htm
     let wait =
         row.waits_since.map(|since| format!("grid-area:{}/{left}/{}/{right}", (2 * since).max(1), 2 * index + 2));
     let class = classes!("arrow", (to < from).then_some("back"), row.waits_since.map(|_| "waits"));
-    let log = row.logged.as_ref().zip(row.node()).map(|(table, node)| Holdings::of(table, node, settled));
     let is_fatal = sequence.fatal == Some(index);
     let remark = row.remark.as_ref().map(|remark| {
         let is_elsewhere = line_of(remark.node) != to;
@@ -118,7 +117,6 @@ fn event(sequence: &Sequence, index: usize, settled: &[u32], goal: &Html) -> Htm
             if from != to && row.place != Place::Network { <i {class} style={arrow} /> }
             <p class="label" style={at(2 * index + 1, from + to)}><span>{ label(row) }</span></p>
             <p class="said" style={at(2 * index + 2, if row.letter.is_some() { 2 * to } else { from + to })}><span>
-                <span class="entries">{ for log.iter().flat_map(|it| &it.values).map(held) }</span>
                 { for remark }
                 if let Some(node) = row.node().filter(|_| row.verb == Verb::Interrupt) { <em>{ t!("board-did-crash", node = node) }</em> }
                 if is_fatal { { damage(&sequence.after, goal) } }

@@ -74,7 +74,7 @@ fn Attack(AttackProps { files, screen }: &AttackProps) -> Html {
         let game = lesson.game().ok_or_else(|| Text::new("problem-engine"))?;
         let saved = Saved { step: won.saved.step.clone(), order: won.saved.order, ..Saved::default() };
         program.screen(Request::Open(Box::new(Opening::new(game, saved)))).await?;
-        program.traces(won.step, won.saved.moves.clone()).await
+        program.traces(won.step, won.saved.moves.clone()).await.map(Rc::new)
     });
     let section = files.prose.section(&screen.saved.step);
     let rule =

@@ -21,46 +21,51 @@ pub struct GroupsProps {
 #[component]
 pub fn Groups(GroupsProps { files, overlap }: &GroupsProps) -> Html {
     use_translation();
-    let groups = use_state(|| overlap.groups.clone());
+    // Each server has two bits, one per group. A set bit says that the learner has changed its membership.
+    let toggled = use_state(|| 0_u32);
     let note = |nth: usize| revision_note(&files.prose, &overlap.level, nth);
     let mut servers = overlap.servers();
     quorum_kernel::CompactSort::compact_sort_by_key(&mut servers[..], |id| *id);
-    let within = |wanted: [bool; 2]| {
-        Vec::from_iter(servers.iter().copied().filter(|id| groups.each_ref().map(|it| it.contains(id)) == wanted))
-    };
-    let region = |class: &'static str, wanted: [bool; 2]| {
-        let expression = if wanted == [true; 2] { Expression::Refusing } else { Expression::Calm };
-        let server =
-            |id: &String| html! { <span key={id.clone()}>{ art::server(expression, false) }<b>{ name(id) }</b></span> };
-        html! { <div class={classes!("region", class)}>{ for within(wanted).into_iter().map(server) }</div> }
-    };
+    let bit = |at: usize, nth: usize| 1_u32 << (2 * at + nth);
+    let is_member = |at: usize, nth: usize| overlap.groups[nth].contains(servers[at]) == (*toggled & bit(at, nth) == 0);
+    let (mut regions, mut buttons, mut sizes, mut shared): ([Vec<Html>; 4], [Vec<Html>; 2], [usize; 2], Vec<Arg>) =
+        Default::default();
+    for (at, id) in servers.iter().enumerate() {
+        let (region, name) = (usize::from(is_member(at, 0)) + 2 * usize::from(is_member(at, 1)), name(*id));
+        let expression = if region == 3 { Expression::Refusing } else { Expression::Calm };
+        regions[region]
+            .push(html! { <span key={(*id).clone()}>{ art::server(expression, false) }<b>{ &name }</b></span> });
+        if region == 3 {
+            shared.push(name.as_str().into());
+        }
+        for nth in 0..2 {
+            let (setter, changed) = (toggled.setter(), *toggled ^ bit(at, nth));
+            let (onclick, is_pressed) = (move |_| setter.set(changed), is_member(at, nth));
+            sizes[nth] += usize::from(is_pressed);
+            buttons[nth].push(html! { <button class="btn" data-server={(*id).clone()} aria-pressed={is_pressed.to_string()} {onclick}>{ &name }</button> });
+        }
+    }
+    let region =
+        |class: &'static str, at: usize| html! { <div class={classes!("region", class)}>{ regions[at].clone() }</div> };
     let chooser = |nth: usize| {
-        let toggle = |id: &&String| {
-            let (mut changed, is_member, setter) = ((*groups).clone(), groups[nth].contains(id), groups.setter());
-            changed[nth].retain(|other| other != *id);
-            changed[nth].extend((!is_member).then(|| (*id).clone()));
-            let onclick = move |_| setter.set(changed.clone());
-            html! { <button class="btn" data-server={(*id).clone()} aria-pressed={is_member.to_string()} {onclick}>{ name(*id) }</button> }
-        };
         let size = t!("revision-needs", count = overlap.groups[nth].len(), all = servers.len());
-        html! { <fieldset data-group={nth.to_string()}><legend><b>{ line(note(nth)) }</b>{ " " }{ size }</legend>{ for servers.iter().map(toggle) }</fieldset> }
+        html! { <fieldset data-group={nth.to_string()}><legend><b>{ line(note(nth)) }</b>{ " " }{ size }</legend>{ buttons[nth].clone() }</fieldset> }
     };
-    let verdict = match (0..2).find(|nth| groups[*nth].len() < overlap.groups[*nth].len()) {
+    let verdict = match (0..2).find(|nth| sizes[*nth] < overlap.groups[*nth].len()) {
         Some(nth) => {
             let words = t!("revision-too-small", group = plain(note(nth)), count = overlap.groups[nth].len());
-            html! { <>if within([true; 2]).is_empty() { { t!("revision-apart") }{ " " } }{ words }</> }
+            html! { <>if shared.is_empty() { { t!("revision-apart") }{ " " } }{ words }</> }
         }
         None => {
-            let shared = within([true; 2]);
-            let names: Arg = shared.iter().map(|id| Arg::from(name(*id).as_str())).collect();
-            html! { <><b>{ t!("revision-in-both", names = names, count = shared.len()) }</b>{ " " }{ line(note(2)) }</> }
+            let words = t!("revision-in-both", count = shared.len(), names = Arg::from_iter(shared));
+            html! { <><b>{ words }</b>{ " " }{ line(note(2)) }</> }
         }
     };
     html! {
         <section class="overlap">
             <div class="venn" aria-hidden="true">
                 <p class="ring first">{ line(note(0)) }</p><p class="ring second">{ line(note(1)) }</p>
-                { region("first", [true, false]) }{ region("both", [true; 2]) }{ region("second", [false, true]) }{ region("neither", [false; 2]) }
+                { region("first", 1) }{ region("both", 3) }{ region("second", 2) }{ region("neither", 0) }
             </div>
             <p class="verdict" role="status">{ verdict }</p>
             <h3>{ t!("revision-try-groups") }</h3>

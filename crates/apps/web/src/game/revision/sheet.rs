@@ -31,7 +31,7 @@ pub struct RevisionSheetProps {
 }
 
 /// The learner's wins, each with its level's index, and the runs whose costs are counted.
-type Played = (Rc<[(usize, Vec<Trace>)]>, Runs);
+type Played = (Rc<Vec<(usize, Vec<Trace>)>>, Runs);
 
 #[component]
 pub fn RevisionSheet(RevisionSheetProps { files, work }: &RevisionSheetProps) -> Html {
@@ -90,8 +90,10 @@ impl Sheet<'_> {
     fn draw(&self) -> Html {
         let Self { files, game, revision, progress, played: (wins, runs) } = self;
         let section = files.prose.section(REVISION_SECTION);
-        let (rules, missing): (Vec<_>, Vec<_>) =
-            game.rules().iter().filter(|it| !it.inherited).partition(|it| self.is_earned(it));
+        let (mut rules, mut missing) = (Vec::new(), 0_usize);
+        for rule in game.rules().iter().filter(|it| !it.inherited) {
+            if self.is_earned(rule) { rules.push(self.rule(rule)) } else { missing += 1 }
+        }
         let operations = Vec::from_iter(revision.costs.iter().filter(|operation| progress.has(&operation.level)));
         let step = |step: &quorum_lesson::ArgumentStep| match progress.has(&step.level) {
             true => argument_step(files, step, Some(&Callback::noop())),
@@ -100,9 +102,9 @@ impl Sheet<'_> {
         html! {
             <>if !wins.is_empty() { { storyboard::legend() } }
             <div class="cards">
-                { for rules.into_iter().map(|rule| self.rule(rule)) }
-                if !missing.is_empty() {
-                    <section class="missing"><p>{ t!("revision-rules-missing", count = missing.len()) }</p></section>
+                { rules }
+                if missing > 0 {
+                    <section class="missing"><p>{ t!("revision-rules-missing", count = missing) }</p></section>
                 }
                 if let Some(section) = section {
                     <section>
