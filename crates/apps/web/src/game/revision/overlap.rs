@@ -28,8 +28,9 @@ pub fn Groups(GroupsProps { files, overlap }: &GroupsProps) -> Html {
     quorum_kernel::CompactSort::compact_sort_by_key(&mut servers[..], |id| *id);
     let bit = |at: usize, nth: usize| 1_u32 << (2 * at + nth);
     let is_member = |at: usize, nth: usize| overlap.groups[nth].contains(servers[at]) == (*toggled & bit(at, nth) == 0);
-    let (mut regions, mut buttons, mut sizes, mut shared): ([Vec<Html>; 4], [Vec<Html>; 2], [usize; 2], Vec<Arg>) =
-        Default::default();
+    // The regions are for neither group, the first, the second, and both.
+    let (mut regions, mut buttons): ([Vec<Html>; 4], [Vec<Html>; 2]) = Default::default();
+    let (mut sizes, mut shared) = ([0; 2], Vec::<Arg>::new());
     for (at, id) in servers.iter().enumerate() {
         let (region, name) = (usize::from(is_member(at, 0)) + 2 * usize::from(is_member(at, 1)), name(*id));
         let expression = if region == 3 { Expression::Refusing } else { Expression::Calm };
