@@ -19,7 +19,7 @@ pub struct Holdings<'a> {
 /// An entry, a vote or a prize.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Held<'a> {
-    /// `None` stands for a promise to refuse all rounds up to this one.
+    /// `None` if the server has promised to refuse all rounds up to this one.
     pub token: Option<&'a Token>,
     /// The round of its row, if rows are rounds.
     pub round: Option<u32>,
