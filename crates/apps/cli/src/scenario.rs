@@ -11,7 +11,7 @@ use serde_json::Value;
 use crate::{
     any_protocol,
     lesson_source::{LessonSource, built_in_ids},
-    sources,
+    progress, sources,
 };
 
 /// The seed of a protocol's default cluster, if none is given.
@@ -74,7 +74,7 @@ pub fn play(history: &mut History, until: u64) -> Result<()> {
 
 /// Lets time pass until `until`. Warns if a limit ends the run earlier.
 pub fn advance(history: &mut History, until: u64) -> Result<()> {
-    match history.advance(until, EVENTS_MAX) {
+    match progress::during("Running", || history.advance(until, EVENTS_MAX)) {
         Ok(()) | Err(ActionError::Full) => {}
         Err(why) => return Err(why.into()),
     }

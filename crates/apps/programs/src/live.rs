@@ -48,6 +48,8 @@ pub struct Live {
     launch: Launch,
     /// The number of the last job, and those that pages still wait for.
     jobs: Mutex<(u64, BTreeMap<u64, Job>)>,
+    /// The test that failed last time, which runs early.
+    failed: Mutex<Option<&'static str>>,
     /// The process that answers the stage, with its build.
     stage: Mutex<Option<(String, Process)>>,
 }
@@ -55,7 +57,7 @@ pub struct Live {
 impl Live {
     /// Nothing runs until a page asks for it.
     pub fn new(launch: Launch) -> Arc<Self> {
-        Arc::new(Self { launch, jobs: Mutex::default(), stage: Mutex::default() })
+        Arc::new(Self { launch, jobs: Mutex::default(), failed: Mutex::default(), stage: Mutex::default() })
     }
 
     /// Answers a request in JSON. `None` if it isn't one.
@@ -88,9 +90,19 @@ impl Live {
     fn test(&self, number: u64, assignment: Assignment, attack: bool) -> Result<Progress, Fault> {
         let program = self.launch.program();
         let code = program.code();
-        let prepare = move || Judge::usual(&assignment, &code, attack);
+        let failed = || self.failed.lock().expect("no thread panics");
+        let preferred = failed().filter(|_| !attack);
+        let prepare = move || {
+            let mut judge = Judge::usual(&assignment, &code, attack)?;
+            preferred.inspect(|id| judge.prefer(id));
+            Ok(judge)
+        };
         let program = Some((self.launch.clone(), program));
-        session::judge(prepare, program, None, |progress| self.update(number, Ok(progress)))
+        let last = session::judge(prepare, program, None, |progress| self.update(number, Ok(progress)))?;
+        if last.report.is_finished && !attack {
+            *failed() = last.report.failure.as_ref().map(|failure| failure.test);
+        }
+        Ok(last)
     }
 
     /// Returns whether a page still waits for the job.

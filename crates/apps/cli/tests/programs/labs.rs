@@ -1,7 +1,8 @@
 //! The libraries, starters, solutions and planted bugs in `crates/apps/programs/languages`.
 
 use quorum_programs::Language::{self, Go, Python, Rust};
-use serde_json::Value;
+use quorum_programs::{Launch, Live};
+use serde_json::{Value, json};
 
 use super::project::{Project, edited, example};
 use crate::ours;
@@ -47,6 +48,26 @@ fn has_the_failures_of_javascript(language: Language) {
         ] {
             assert!(printed.contains(&format!("FAILED   {fails} ")), "{bug}: {printed}");
         }
+    }
+}
+
+#[test]
+fn a_served_program_fails_its_last_failed_test_before_the_earlier_ones_end() {
+    let project = Project::new(Python, "lock");
+    project.write("server.py", edited(&example(Python, "lock/solution"), &[["op.id > lock", "op.id != lock"]]));
+    let live = Live::new(Launch::new(vec!["python3".into(), project.0.path().join("server.py").into()]));
+    let ask = |request: Value| {
+        let answer = live.answer(request.to_string().as_bytes()).expect("a request");
+        assert!(answer["Err"].is_null(), "{answer}");
+        answer["Ok"].clone()
+    };
+    for is_finished in [true, false] {
+        let job =
+            ask(json!({ "test": { "lesson": ours("lessons/lab-lock/lesson.json"), "step": 0, "attack": false } }));
+        let mut reports = std::iter::repeat_with(|| ask(json!({ "report": job })));
+        let report = reports.find(|it| it["failure"].is_object() || it["is_finished"] == true).expect("a report");
+        assert_eq!((&report["failure"]["test"], &report["is_finished"]), (&json!("late-copies"), &json!(is_finished)));
+        ask(json!({ "stop": job }));
     }
 }
 
