@@ -52,7 +52,7 @@ fn a_substitute_in_dynamos_ring_costs_one_more_round_trip() {
 #[test]
 fn each_win_against_dynamo_and_zookeeper_ends_with_an_alarm_that_says_the_damage() {
     let dynamo = alarms("dynamo-ring", "hash-ring-board-alarm-");
-    assert_eq!(dynamo, ["offline", "offline", "old", "lost", "old", "old", "missing"]);
+    assert_eq!(dynamo, ["offline", "offline", "old", "lost", "lost", "old", "old", "missing"]);
     let zookeeper = alarms("zookeeper-at-work", "zookeeper-board-alarm-");
     assert_eq!(zookeeper, ["stale", "stale", "outdated", "outdated", "herd", "twice", "holders", "lost"]);
 }
