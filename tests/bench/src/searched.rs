@@ -12,7 +12,7 @@ use stateright::{Checker, Model};
 use crate::stateright_model::Peer;
 
 /// How many times each search runs. They take turns, and the fastest round counts.
-const ROUNDS: usize = 3;
+const ROUNDS: usize = 9;
 
 /// The size of a search, and the time and memory that it used.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
