@@ -24,6 +24,18 @@ fn a_history_opens_at_the_first_answer_that_cannot_be_explained(page: &Page) {
     page.read("main [role=alert]", "cut.edn: line 8, column 1: the file ends too early");
 }
 
+#[browser_test(LAPTOP.still())]
+fn a_check_that_takes_long_can_be_canceled(page: &Page) {
+    page.go("#/history");
+    page.read("main", "Drop a history");
+    page.value("void (Worker.prototype.postMessage = () => {})", ());
+    page.drop_text("history.edn", STALE_READ);
+    page.see("main progress");
+    page.click("[data-action=cancel]");
+    page.read("main", "Drop a history");
+    page.see_no("main progress");
+}
+
 #[browser_test(LAPTOP.still(), PHONE.still())]
 fn transactions_get_a_drawn_cycle_and_a_verdict_for_each_level(page: &Page) {
     let skew = "{:type :ok :value [[:r :x nil] [:w :z 3] [:w :y 1]]} {:type :ok :value [[:r :y nil] [:w :x 2]]}";

@@ -43,6 +43,10 @@ use quorum_lesson::LessonFault;
 use quorum_scene::i18n::say;
 use quorum_sim::{ActionError, BadScenario, NotALabel};
 
+/// Several threads read a history's events, and one frees them. The system's allocator is slow at that.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Run real distributed protocols under faults, search them for bugs, and check lessons.
 #[derive(Parser)]
 #[command(name = "quorum", version, arg_required_else_help = true)]

@@ -85,14 +85,14 @@ impl Report {
     }
 
     pub fn print(&self) {
+        // Printing each line by itself would take a system call for each.
+        let mut lines = String::new();
         for event in &self.events {
             let manual = if event.by_hand { " (manual)" } else { "" };
-            println!("{:>6}  {:>10.6}  {}{manual}", event.index, seconds(event.time_us), event.label);
-            for note in &event.notes {
-                println!("{:22}{note}", "");
-            }
+            lines += &format!("{:>6}  {:>10.6}  {}{manual}\n", event.index, seconds(event.time_us), event.label);
+            lines.extend(event.notes.iter().map(|note| format!("{:22}{note}\n", "")));
         }
-        println!();
+        println!("{lines}");
         for node in &self.nodes {
             println!("{} {}", node.id, node.status);
             println!("  memory  {}", node.memory);

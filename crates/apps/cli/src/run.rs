@@ -4,6 +4,7 @@ use anyhow::Result;
 
 use crate::{
     Outcome,
+    progress::during,
     report::Report,
     scenario::{ScenarioArgs, play},
 };
@@ -18,8 +19,8 @@ pub fn run(scenario: ScenarioArgs, until: u64, json: bool) -> Result<Outcome> {
     play(&mut history, until)?;
     let mut report = Report::of(&history);
     if json {
-        report = report.with_contents(&history);
-        println!("{}", serde_json::to_string_pretty(&report)?);
+        report = during("Collecting the messages", || report.with_contents(&history));
+        println!("{}", during("Writing the JSON", || serde_json::to_string_pretty(&report))?);
     } else {
         report.print();
     }

@@ -14,7 +14,11 @@ pub const CHECKS: &[Check] = &[
     ("majorities", reports_a_dead_server),
     ("raft-membership", replaces_the_dead_server),
     ("stale-reads", only_a_stale_read_works_without_a_majority),
-    ("raft-at-work", only_a_stale_read_works_without_a_majority),
+    ("raft-at-work", |shell, code| {
+        ["lima", "kiel"].into_iter().for_each(|name| start_server(shell, name, "etcd"));
+        shell.wait_for("etcdctl get price", "12");
+        only_a_stale_read_works_without_a_majority(shell, code);
+    }),
     ("raft-prevote", a_lone_server_keeps_its_term),
     ("never-deciding", triples_the_timeout),
 ];

@@ -41,10 +41,10 @@ pub fn start(shell: &mut Shell) {
     );
     shell.define(
         r#"create() { printf '%s\n' "apiVersion: $1" "kind: $2" "metadata: {name: $3}" "$4" | kubectl create -f -; }
-        place() { create v1 Binding $1 "target: {name: oak}"; }
+        place() { create v1 Binding $1 "target: {name: oslo}"; }
         pods() { kubectl get pods --no-headers -o custom-columns=:metadata.name "$@"; }"#,
     );
-    shell.run("create v1 Node oak 'spec: {}'");
+    shell.run("create v1 Node oslo 'spec: {}'");
 }
 
 fn frees_the_name(shell: &mut Shell, code: &str) {
@@ -65,8 +65,8 @@ fn scales_and_drains(shell: &mut Shell, code: &str) {
         let pod = shell.wait_for(&format!("pods -l app={name}"), name);
         shell.run(&format!("place {pod}"));
     }
-    shell.prints(code, "node/oak drained");
-    assert_eq!(shell.run("pods --field-selector spec.nodeName=oak | cut -d - -f 1"), "helper");
+    shell.prints(code, "node/oslo drained");
+    assert_eq!(shell.run("pods --field-selector spec.nodeName=oslo | cut -d - -f 1"), "helper");
     shell.wait_for("pods -l app=web | wc -l", "2");
 }
 

@@ -65,7 +65,7 @@ fn lists_the_longest_wait_first(shell: &mut Shell, code: &str) {
 
 fn holds_a_read_lock(shell: &mut Shell, code: &str) {
     // `\!` runs a second session while the first one is open.
-    let write = r#"\! psql -c "SET lock_timeout = 200; UPDATE accounts SET balance = 70 WHERE balance = 100""#;
+    let write = r#"\! psql -c "SET lock_timeout = 200; UPDATE accounts SET balance = 70 WHERE name = 'Ada and Bob'""#;
     assert!(psql(shell, &format!("{code}{write}")).contains("lock timeout"));
     assert!(psql(shell, &format!("{}{write}", code::fill(code, "FOR SHARE", ""))).contains("UPDATE 1"));
 }

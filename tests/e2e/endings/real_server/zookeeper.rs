@@ -81,7 +81,7 @@ fn only_writes_version_0(shell: &mut Shell, code: &str) {
 
 fn reports_a_change(shell: &mut Shell, code: &str) {
     // The last `sync` only returns after the watch's event.
-    let output = zk_cli(shell, &format!("create /price 10\n{code}set /price 12\nsync /price\n"));
+    let output = zk_cli(shell, &format!("create /price 10\n{code}set /price 12\nsync /price\ndelete /price\n"));
     assert!(output.contains("Sync is OK\n10\n") && output.contains("NodeDataChanged path:/price"), "{output}");
 }
 

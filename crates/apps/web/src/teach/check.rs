@@ -11,7 +11,7 @@ use quorum_scene::{
 };
 use yew::{Callback, Html, Properties, component, html};
 
-use super::Tools;
+use super::{Tools, progress_bar};
 use crate::{
     files::fetch_glossary,
     platform::{fetch_text, use_task},
@@ -42,11 +42,11 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
                     { t!("check-result", n = problems.len()) }
                 </p>
                 <ul class="problems">{ for problems.iter().map(|problem| html! { <li>{ problem }</li> }) }</ul>
-                if passes { { solved } }
+                if passes { { solved }{ progress_bar(&reports, None) } }
             </>
         }
     });
-    html! { <Modal title={t!("check-title")} on_close={props.on_close.clone()}><div class="share">{ result }</div></Modal> }
+    html! { <Modal title={t!("check-title")} on_close={props.on_close.clone()}><div class="share">{ result }{ progress_bar(&problems, None) }</div></Modal> }
 }
 
 async fn check(bundle: Rc<Bundle>) -> Result<Vec<String>, Text> {

@@ -1,10 +1,11 @@
 //! The page that checks a history from another system, and shows its operations.
 
 use quorum_scene::{CycleStop, HistoryBar, HistoryView, i18n::say};
-use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
+use yew::{Html, Properties, component, html, use_effect_with, use_node_ref, use_state};
 
+use super::progress_bar;
 use crate::{
-    platform::{browser::GivenFile, check_history, use_task, use_title, use_translation},
+    platform::{Loaded, browser::GivenFile, check_history, use_task, use_title, use_translation},
     widgets::{FilePicker, consistency, draw_icon, plain_page, verdict_table, when_loaded},
 };
 
@@ -16,12 +17,13 @@ pub struct HistoryPageProps {
 #[component]
 pub fn HistoryPage(HistoryPageProps { file }: &HistoryPageProps) -> Html {
     use_translation();
+    let is_canceled = use_state(|| false);
+    let file = file.clone().filter(|_| !*is_canceled);
     let title =
         file.as_ref().map_or_else(|| t!("history-check"), |file| t!("history-title", file = file.path.as_str()));
     use_title(&title);
-    let given = file.clone();
-    let view = use_task((), async move {
-        let Some(file) = given else { return Ok(None) };
+    let view = use_task(*is_canceled, async move {
+        let Some(file) = file else { return Ok(None) };
         let refused =
             |why| quorum_kernel::Text::new("history-fault").with("place", file.path.as_str()).with("why", why);
         check_history(&file).await.map(Some).map_err(refused)
@@ -34,7 +36,11 @@ pub fn HistoryPage(HistoryPageProps { file }: &HistoryPageProps) -> Html {
         <main class="grades share" ref={page}>
             <h1>{ title }</h1>
             { when_loaded(&view, t!("history-running"), |view| view.as_ref().map_or_else(|| html! { <p>{ t!("history-none") }</p> }, operations)) }
-            <p class="line"><FilePicker /></p>
+            { progress_bar(&view, None) }
+            <p class="line">
+                <FilePicker />
+                if matches!(view, Loaded::Loading) { <button class="btn" data-action="cancel" onclick={move |_| is_canceled.set(true)}>{ t!("search-cancel") }</button> }
+            </p>
         </main>
     })
 }

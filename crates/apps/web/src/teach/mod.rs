@@ -15,12 +15,19 @@ pub use menu::Assignment;
 pub use tools::Tools;
 use yew::{Html, html};
 
+use crate::platform::Loaded;
+
 /// What an instructor can open from *Teach*.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Tool {
     Check,
     /// A step that's made from the open run.
     Capture,
+}
+
+/// A bar that shows while a tool is at work. `done` is the finished share, if that's known.
+fn progress_bar<T>(task: &Loaded<T>, done: Option<f64>) -> Html {
+    html! { if matches!(task, Loaded::Loading) { <progress aria-hidden="true" value={done.map(|it| it.to_string())} /> } }
 }
 
 /// A button that downloads a text file.

@@ -18,7 +18,7 @@ use yew::{Callback, Html, Properties, component, html, use_state};
 use crate::{
     files::{LessonFiles, LessonOrigin, OpenedFiles},
     platform::{Loaded, join_all, set_state, use_task, use_title, use_translation},
-    teach::{Tools, download_button, with_code},
+    teach::{Tools, download_button, progress_bar, with_code},
     widgets::{FilePicker, Header, when_loaded},
 };
 use import::{assignment_field, remarks};
@@ -79,7 +79,10 @@ pub fn GradesPage(props: &GradesPageProps) -> Html {
                     <FilePicker />
                     if count > 0 || props.opened.roster.is_some() { <button class="btn" data-action="clear" onclick={on_clear}>{ t!("grades-clear") }</button> }
                 </p>
-                if count > 0 { { when_loaded(&grades, running, |books| all_results(books, &props.opened, assignment.as_deref(), &on_choose, &show)) } }
+                if count > 0 {
+                    { when_loaded(&grades, running, |books| all_results(books, &props.opened, assignment.as_deref(), &on_choose, &show)) }
+                    { progress_bar(&grades, (*done > 0).then(|| *done as f64 / count as f64)) }
+                }
                 if needs_lesson { <LessonLink on_open={move |()| links.set(*links + 1)} /> }
             </main>
             if let Some(shown) = (*shown).clone() { <WorkDialog {shown} watch={props.watch.clone()} on_close={show.reform(|()| None)} /> }
