@@ -332,7 +332,17 @@ fn the_stage_is_saved_as_pictures_and_the_cursor_stays(page: &Page) {
     assert!(png.starts_with(b"\x89PNG") && png.len() > 10_000, "{} bytes", png.len());
     let svg = String::from_utf8(save("svg")).expect("a text");
     assert!(svg.contains("<svg") && svg.contains(">n5<") && !svg.contains("var("), "{svg}");
+    const BEGIN_AND_CLOSE: &str = "(create => {
+        window.gifs = 0;
+        URL.createObjectURL = blob => (window.gifs += blob.type === 'image/gif', create(blob));
+        one('[data-action=save-gif]').click();
+        one('dialog[open]').close();
+    })(URL.createObjectURL)";
+    page.value(BEGIN_AND_CLOSE, ());
+    page.see_no("dialog");
+    page.click("[data-action=share]");
     let gif = save("gif");
+    assert_eq!(page.value("window.gifs", ()), 1, "closing the dialog stops the first one");
     // Each frame starts with a graphic control extension.
     let frames = gif.windows(3).filter(|bytes| bytes == b"\x21\xF9\x04").count();
     assert!(gif.starts_with(b"GIF89a") && frames >= 3, "{frames} frames");

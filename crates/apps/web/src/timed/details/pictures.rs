@@ -3,7 +3,7 @@
 use quorum_kernel::Text;
 use quorum_scene::{Command, Fate, Scene, i18n::say};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use yew::{Html, Properties, component, html, use_state_eq};
+use yew::{Html, NodeRef, Properties, component, html, use_node_ref, use_state_eq};
 
 use crate::{
     platform::{
@@ -34,15 +34,15 @@ pub struct PictureButtonsProps {
 #[component]
 pub fn PictureButtons(PictureButtonsProps { session, clip }: &PictureButtonsProps) -> Html {
     crate::platform::use_translation();
-    let status = use_state_eq(|| Loaded::Ready(()));
+    let (status, line) = (use_state_eq(|| Loaded::Ready(())), use_node_ref());
     let button = |format: &'static str, words: String| {
-        let (session, status, clip) = (session.clone(), status.clone(), *clip);
+        let (session, status, clip, line) = (session.clone(), status.clone(), *clip, line.clone());
         let is_busy = *status == Loaded::Loading;
         let onclick = move |_| {
-            let (session, status) = (session.clone(), status.setter());
+            let (session, status, line) = (session.clone(), status.setter(), line.clone());
             status.set(Loaded::Loading);
             spawn_local(async move {
-                let saved = save(&session, format, clip).await;
+                let saved = save(&session, format, clip, &line).await;
                 status.set(saved.map_or_else(|| Loaded::Failed(Text::new("share-picture-failed")), Loaded::Ready));
             });
         };
@@ -54,7 +54,7 @@ pub fn PictureButtons(PictureButtonsProps { session, clip }: &PictureButtonsProp
         Loaded::Ready(()) => String::new(),
     };
     html! {
-        <p class="line">
+        <p class="line" ref={line.clone()}>
             { button("png", t!("share-png")) }
             { button("svg", t!("share-svg")) }
             if clip.from < clip.to { { button("gif", t!("share-gif")) } }
@@ -63,7 +63,8 @@ pub fn PictureButtons(PictureButtonsProps { session, clip }: &PictureButtonsProp
     }
 }
 
-async fn save(session: &Session, format: &str, clip: Clip) -> Option<()> {
+/// Gives up on an animation once `buttons` are gone, because their dialog has closed.
+async fn save(session: &Session, format: &str, clip: Clip, buttons: &NodeRef) -> Option<()> {
     let scene = session.scene()?;
     let id = scene.lesson.as_ref().map_or(&scene.protocol, |lesson| &lesson.id);
     let name = file_name(&session.state.captions.name().unwrap_or_else(|| format!("quorum-{id}")), format);
@@ -71,7 +72,7 @@ async fn save(session: &Session, format: &str, clip: Clip) -> Option<()> {
         return JsFuture::from(site::save_stage(&name, format)).await.ok().map(drop);
     }
     let film = Film::from(JsFuture::from(site::film_stage()).await.ok()?);
-    let mut recorded = record(session, &film, clip).await;
+    let mut recorded = record(session, &film, clip, buttons).await;
     // Whatever has happened, the cursor goes back to where it was.
     session.peek(Command::Seek { event: scene.clock.event }).await;
     let has_waited = scene.clock.now_us > scene.clock.event_us;
@@ -83,7 +84,7 @@ async fn save(session: &Session, format: &str, clip: Clip) -> Option<()> {
 }
 
 /// Shows the clip's last events that matter, and films each with the letters that then fly.
-async fn record(session: &Session, film: &Film, Clip { from, to }: Clip) -> Option<()> {
+async fn record(session: &Session, film: &Film, Clip { from, to }: Clip, buttons: &NodeRef) -> Option<()> {
     let has_letters = |scene: &Scene| scene.flights.iter().any(|it| it.fate == Fate::Flying && !is_routine(scene, it));
     let mut events = Vec::new();
     let has_caption = |event| session.state.captions.at(event).is_some();
@@ -108,6 +109,7 @@ async fn record(session: &Session, film: &Film, Clip { from, to }: Clip) -> Opti
         let ms = if is_news { NEWS_MS } else { FLIGHT_MS };
         let first = (Command::Seek { event }, if has_caption(event) { CAPTION_MS } else { ms });
         for (command, ms) in [first].into_iter().chain(halfway.map(|to_us| (Command::SeekTime { to_us }, FLIGHT_MS))) {
+            buttons.get()?;
             session.show(command).await;
             JsFuture::from(film.add(ms)).await.ok()?;
         }
