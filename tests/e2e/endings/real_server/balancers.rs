@@ -69,8 +69,9 @@ fn moved_urls(shell: &mut Shell, balance: impl Fn(&mut Shell, &[String])) -> usi
     let servers = NAMES.map(backend);
     let [before, after] = [3, 4].map(|count| {
         balance(shell, &servers[..count]);
-        let owners = shell.run("get '[1-100]'");
-        assert_eq!(owners, shell.run("get '[1-100]'"), "a URL always goes to the same server");
+        // These replies end with their connections, so a request no longer counts as load when the next one arrives.
+        let [owners, again] = [(); 2].map(|()| shell.run("get '[1-100]' --http1.0"));
+        assert_eq!(owners, again, "a URL always goes to the same server");
         assert!(NAMES[..count].iter().all(|name| owners.contains(name)));
         owners
     });
@@ -114,7 +115,7 @@ fn bounds_the_load(shell: &mut Shell, code: &str) {
         let port = shell.port("PORT");
         let servers = NAMES.iter().zip(servers).map(|(name, address)| format!("server {name} {address}\n"));
         let settings = format!(
-            "defaults\ntimeout client 9m\ntimeout server 9m\ntimeout connect 9m\n\
+            "global\nnbthread 1\ndefaults\ntimeout client 9m\ntimeout server 9m\ntimeout connect 9m\n\
              frontend shop\nbind 127.0.0.1:{port}\ndefault_backend menus\nbackend menus\n{code}{}",
             String::from_iter(servers)
         );
