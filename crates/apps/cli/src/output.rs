@@ -25,7 +25,7 @@ pub fn refuse_input(path: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Like [`write`], for a command whose job is to change its input.
+/// Like [`write()`], for a command whose job is to change its input.
 pub fn rewrite(path: &Path, content: impl AsRef<[u8]>) -> Result<()> {
     let failed = || format!("{} can’t be written", path.display());
     let earlier = path.is_file().then(|| fs::read(path)).transpose().with_context(failed)?;

@@ -180,7 +180,7 @@ impl Lesson {
         Ok(lesson)
     }
 
-    /// Reads a `lesson.json` without checking its steps, so that [`check`](crate::check) can report all of them.
+    /// Reads a `lesson.json` without checking its steps, so that the lesson check can report all of them.
     ///
     /// # Errors
     /// Returns the first fault, with its place and how to fix it.

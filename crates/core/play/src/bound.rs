@@ -31,7 +31,7 @@ pub struct BoundLesson {
     pub steps: Vec<BoundStep>,
 }
 
-/// A parsed [`Step`](crate::Step).
+/// A parsed [`Step`](quorum_lesson::Step).
 #[derive(Clone, Debug)]
 pub struct BoundStep {
     /// The step's ID.

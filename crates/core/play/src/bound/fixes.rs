@@ -26,7 +26,7 @@ pub struct BoundFix {
     pub progress: Vec<BoundProgressCheck>,
 }
 
-/// A parsed [`ProgressCheck`](crate::ProgressCheck).
+/// A parsed [`ProgressCheck`](quorum_lesson::ProgressCheck).
 #[derive(Clone, Debug)]
 pub struct BoundProgressCheck {
     /// The ID of its text.

@@ -37,7 +37,7 @@ const COMMIT: CaseTable = CaseTable {
     max: 1,
 };
 
-/// Whether a leader answers a read, by whether it has committed an entry from its term, and then by [`Heard`]. Only the
+/// Whether a leader answers a read, by whether it has committed an entry from its term, and then by `Heard`. Only the
 /// complete Raft has this table.
 pub const READ: CaseTable = CaseTable {
     cases: &[
