@@ -61,8 +61,9 @@ fn a_first_visit_stores_each_lesson_once_and_a_few_at_a_time_although_some_fail(
     assert_eq!(requested.iter().find(|path| path.contains("/editions/")), None);
     let lessons = Vec::from_iter(requested.iter().filter(|path| path.ends_with("/lesson.json")));
     assert_eq!(lessons.len(), BTreeSet::from_iter(&lessons).len() + failures.len(), "stored files stay");
-    // Each lesson has two files, and labs have some more.
-    assert!(requested.len() < 2 * lessons.len() + 120, "{} requests", requested.len());
+    // Each lesson has two files, and labs have some more. Only some browsers ask for the manifest and its icons themselves.
+    let count = requested.iter().filter(|path| !path.contains("/icon.") && !path.ends_with("/manifest.json")).count();
+    assert!(count < 2 * lessons.len() + 117, "{count} requests");
 }
 
 #[browser_test(LAPTOP.still())]

@@ -302,8 +302,9 @@ fn an_embed_of_a_lessons_run_has_its_names(page: &Page) {
     go_on_to_letter(page, "[data-message*=Reply]");
     page.click("[data-move=drop]");
     page.see(".letter.lost");
-    let digest = page.digest();
     page.use_menu("share");
+    page.see("[data-playing=false]");
+    let digest = page.digest();
     open_embed(page);
     page.read("[data-node=c1] .head", "Ada");
     must_only_play(page, start, &digest);

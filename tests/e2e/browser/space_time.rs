@@ -204,7 +204,7 @@ fn while_play_runs_the_diagram_is_only_drawn_near_the_cursor_unless_the_reader_s
     assert!(page.count("[data-mark]") > 200);
 
     page.play();
-    page.see(&format!("{}.here", mark(1_003)));
+    page.until("three more events", "one('[data-mark].here')?.dataset.mark >= 1003", Value::Null);
     see_cursor(page);
     let fills_the_frame =
         "all('[data-mark]')[1].getBoundingClientRect().left < one('.diagram-scroll').getBoundingClientRect().left";
