@@ -47,7 +47,8 @@ impl Failure {
         let head = format!("HTTP/1.1 200 OK\r\nContent-Type: {}\r\nCache-Control: no-store\r\n", file.kind);
         match self {
             Self::Status(status) => Response { status, ..Response::missing(None) }.to_bytes(&[NO_STORE]),
-            Self::Dropped => format!("{head}Content-Length: 0\r\nContent-Length: 1\r\n\r\n").into(),
+            // WebKit accepts two lengths, so for it, this has to be a complete answer from a host that's out of order.
+            Self::Dropped => "HTTP/1.1 503 Down\r\nContent-Length: 0\r\nContent-Length: 1\r\n\r\n!".into(),
             Self::CutOff => {
                 let half = &file.content[..file.content.len().div_ceil(2)];
                 let head = format!("{head}Transfer-Encoding: chunked\r\n\r\n{:x}\r\n", half.len());
