@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 /// Uses the list of manual mode or a dial if they have the action, and otherwise the moves.
 pub fn perform(page: &Page, label: &str) {
     page.see_no(".ask [data-loading]");
+    page.until("any control", "one(arg) != null", ".actions [data-choice], [data-move], [data-dial], [data-message]");
     let row = format!(".actions [data-choice={}]", json!(label));
     if page.count(&row) > 0 {
         // A group's heading sticks to the top of the list, and can cover the row.
