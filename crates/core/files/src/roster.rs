@@ -113,9 +113,8 @@ fn members(columns: &Columns, titles: &Row, body: &[Row]) -> Vec<RosterMember> {
         if !name.contains(char::is_alphanumeric) || columns.is_canvas && !is_student {
             continue;
         }
-        // A spreadsheet turns a long number into `2.02601E+11`.
-        let is_rounded = key.contains("E+") && key.starts_with(|c: char| c.is_ascii_digit());
-        let mut member = RosterMember { name, key: if is_rounded { String::new() } else { key.to_owned() }, ids };
+        let sis_ids = columns.sis_ids.map(|column| column.map(|it| unless_rounded(cell(row, it))).unwrap_or_default());
+        let mut member = RosterMember { name, key: unless_rounded(key), ids, sis_ids };
         let first = *places.entry(key.to_lowercase()).or_insert(members.len());
         if let Some(first) = members.get_mut(first).filter(|_| !member.key.is_empty()) {
             // A student can be listed once per group. Two students with one key can't be told apart.
@@ -127,6 +126,12 @@ fn members(columns: &Columns, titles: &Row, body: &[Row]) -> Vec<RosterMember> {
         members.push(member);
     }
     members
+}
+
+/// A spreadsheet turns a long number into `2.02601E+11`, which identifies nobody.
+fn unless_rounded(id: &str) -> String {
+    let is_rounded = id.contains("E+") && id.starts_with(|c: char| c.is_ascii_digit());
+    if is_rounded { String::new() } else { id.to_owned() }
 }
 
 /// Canvas's assignments have their number in the title, and their points in a row above the students.

@@ -2,7 +2,7 @@
 
 use quorum_files::roster::{ROSTER_BYTES_MAX, read};
 use quorum_lesson::{Grade, Lesson, StepGrade};
-use quorum_scene::{Gradebook, GradedFile, i18n::say, refuse_classmates_files};
+use quorum_scene::{Gradebook, GradedFile, Import, i18n::say, refuse_classmates_files};
 
 const CANVAS: &str = include_str!("../../../../tests/class/canvas.csv");
 const MOODLE: &str = include_str!("../../../../tests/class/moodle.csv");
@@ -102,8 +102,8 @@ fn another_file_is_refused_with_a_reason() {
     }
 }
 
-/// Each file is a path, a name and an ID. Returns the IDs that are imported, and the remarks.
-fn import(files: &[[&str; 3]], roster: Option<&str>) -> (Vec<String>, String) {
+/// Each file is a path, a name and an ID.
+fn graded(files: &[[&str; 3]]) -> Vec<GradedFile> {
     let graded = |[file, name, id]: &[&str; 3]| GradedFile {
         file: (*file).into(),
         grade: Ok(Grade {
@@ -113,17 +113,39 @@ fn import(files: &[[&str; 3]], roster: Option<&str>) -> (Vec<String>, String) {
             ..Grade::default()
         }),
     };
-    let (mut files, roster) =
-        (files.iter().map(graded).collect::<Vec<_>>(), roster.map(|it| read(it.as_bytes()).expect(it)));
+    files.iter().map(graded).collect()
+}
+
+fn whole_import(files: &[[&str; 3]], roster: Option<&str>) -> Import {
+    let (mut files, roster) = (graded(files), roster.map(|it| read(it.as_bytes()).expect(it)));
     refuse_classmates_files(&mut files, roster.as_ref());
-    let import =
-        Gradebook { lesson: &Lesson::parse(LESSON).expect("it's valid"), files: &files }.import(roster.as_ref(), None);
+    Gradebook { lesson: &Lesson::parse(LESSON).expect("it's valid"), files: &files }.import(roster.as_ref(), None)
+}
+
+/// The IDs that are imported, and the remarks.
+fn import(files: &[[&str; 3]], roster: Option<&str>) -> (Vec<String>, String) {
+    let import = whole_import(files, roster);
     let ids = import.csv.lines().skip(1).filter_map(|row| row.split("\",\"").nth(2)).map(str::to_owned);
     (ids.collect(), import.advice.iter().chain(&import.left_out).map(say).collect())
 }
 
 const CLASS: Option<&str> =
     Some("Name,Student ID\nAda Lovelace,01\nWei Li,2\nWei Li,3\nFang Wang,4\nBob Smith,5\nEve Low,=6");
+
+#[test]
+fn a_rosters_sis_ids_stay_in_their_columns() {
+    const GUIDE: &str = "Student Name,Student ID,SIS User ID,SIS Login ID,Section";
+    for (roster, expected) in [
+        (format!("{GUIDE}\nNora Quill,88200,4410021,nquill,A"), "88200,4410021,nquill"),
+        (format!("{GUIDE}\nNora Quill,4410021,4410021,nquill,A"), ",4410021,"),
+        ("Name,Student ID,Email,SIS User ID\nNora Quill,88200,nq@example.edu,4410021".to_owned(), ",4410021,"),
+    ] {
+        let import = whole_import(&[["a", "Nora Quill", "4410021"]], Some(&roster));
+        let csv = import.csv.replace('"', "");
+        assert!(csv.contains(&format!("\nNora Quill,{expected},,")), "{roster}: {csv}");
+        assert!(import.advice.iter().all(|advice| !say(advice).contains("Moodle")), "{roster}");
+    }
+}
 
 #[test]
 fn a_roster_without_its_zeros_gets_a_warning() {

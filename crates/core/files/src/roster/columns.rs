@@ -9,6 +9,8 @@ const LAST_NAMES: &str = "lastname surname familyname nachname nomdefamille apel
 const NAMES: &str = "name fullname studentname student vollständigername nom nomcomplet nombrecompleto 姓名 全名 氏名";
 const IDS: &str = "idnumber studentid studentnumber studentno sid matrikelnummer matrikelnr matrnr matrikel idnummer numérodidentification númerodeid \
                    学号 學號 id号 idナンバ 学籍番号 sisuserid sisloginid orgdefinedid username login netid anmeldename 用户名 id";
+/// The titles of the IDs that a school gives to Canvas.
+const SIS_IDS: [&str; 2] = ["SIS User ID", "SIS Login ID"];
 
 pub(super) type Row = Vec<String>;
 
@@ -25,6 +27,8 @@ pub(super) struct Columns {
     pub ids: Vec<usize>,
     /// What identifies a student in an import.
     pub key: usize,
+    /// The SIS IDs that an import repeats next to the key.
+    pub sis_ids: [Option<usize>; 2],
 }
 
 impl Columns {
@@ -32,7 +36,9 @@ impl Columns {
     pub fn find(rows: &[Row], limit: usize) -> Option<(usize, Self)> {
         let candidates = || 0..rows.len().min(limit);
         let known = |at: usize| {
-            Self::of_canvas(&rows[at], &rows[at + 1..]).or_else(|| Self::by_titles(&rows[at], &rows[at + 1..]))
+            [Self::of_canvas, Self::of_canvas_guide, Self::by_titles]
+                .iter()
+                .find_map(|read| read(&rows[at], &rows[at + 1..]))
         };
         let by_places = |at: usize| Self::by_places(&rows[at], &rows[at + 1..]);
         let known = candidates().find_map(|at| Some((at, known(at)?)));
@@ -41,17 +47,33 @@ impl Columns {
 
     /// Canvas also imports a table without its own numbers, and so instructors make such tables.
     fn of_canvas(titles: &Row, body: &[Row]) -> Option<Self> {
-        let column = |title: &str| titles.iter().position(|other| other.eq_ignore_ascii_case(title));
+        let column = |title: &str| column(titles, title);
         let names = column("Student").map(|name| vec![name]);
         let names = names.or_else(|| Some(vec![column("FirstName")?, column("LastName")?]))?;
-        let ids = ["SIS User ID", "SIS Login ID"].into_iter().filter_map(column).collect();
+        let ids = SIS_IDS.into_iter().filter_map(column).collect();
         let by_ids = Self::with_key(names, ids, body)?;
         let numbers = column("ID").filter(|numbers| body.iter().any(|row| !cell(row, *numbers).is_empty()));
         Some(Self { is_canvas: true, key: numbers.unwrap_or(by_ids.key), ..by_ids })
     }
 
+    /// A table with the titles from Canvas's guide, where “Student ID” is Canvas's own number. Elsewhere, that title
+    /// means the school's number, so it has to differ from the SIS User ID.
+    fn of_canvas_guide(titles: &Row, body: &[Row]) -> Option<Self> {
+        let (name, key) = (column(titles, "Student Name")?, column(titles, "Student ID")?);
+        let sis_ids @ [Some(user), Some(login)] = SIS_IDS.map(|title| column(titles, title)) else { return None };
+        let mut numbered = body.iter().filter(|row| !cell(row, key).is_empty()).peekable();
+        let has_numbers = numbered.peek().is_some() && numbered.all(|row| cell(row, key) != cell(row, user));
+        has_numbers.then(|| Self { is_canvas: true, names: vec![name], ids: vec![user, login], key, sis_ids })
+    }
+
     fn by_titles(titles: &Row, body: &[Row]) -> Option<Self> {
-        Self::with_key(names(titles)?, emails(titles, body).into_iter().chain(columns(titles, IDS)).collect(), body)
+        let ids = emails(titles, body).into_iter().chain(columns(titles, IDS)).collect();
+        let found = Self::with_key(names(titles)?, ids, body)?;
+        // An import has the key under these titles, where any other ID could find the wrong student.
+        let is_filled = |column: &usize| body.iter().any(|row| !cell(row, *column).is_empty());
+        let sis_ids = SIS_IDS.into_iter().filter_map(|title| column(titles, title)).filter(is_filled).collect();
+        let key = Self::with_key(Vec::new(), sis_ids, body).map_or(found.key, |by_sis_ids| by_sis_ids.key);
+        Some(Self { key, ..found })
     }
 
     /// Moodle's exports start with the two names in every language. Its gradebook has the ID number next, and then the
@@ -67,8 +89,12 @@ impl Columns {
     fn with_key(names: Vec<usize>, ids: Vec<usize>, body: &[Row]) -> Option<Self> {
         let filled = |column: &usize| body.iter().filter(|row| !cell(row, *column).is_empty()).count();
         let key = ids.iter().copied().rev().max_by_key(filled)?;
-        Some(Self { is_canvas: false, names, ids, key })
+        Some(Self { is_canvas: false, names, ids, key, sis_ids: [None; 2] })
     }
+}
+
+fn column(titles: &Row, title: &str) -> Option<usize> {
+    titles.iter().position(|other| other.eq_ignore_ascii_case(title))
 }
 
 /// The columns with one of these titles.

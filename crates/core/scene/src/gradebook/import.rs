@@ -10,7 +10,7 @@ use super::{
     csv::{csv_line, is_formula},
     graded_file::{GradedFile, decimal},
     names::{Name, is_other_script, words},
-    roster::{Assignment, Roster, RosterIndex, plain_id},
+    roster::{Assignment, Roster, RosterIndex, RosterMember, plain_id},
     students::{Student, count, students},
     uploaders::{moodle_folder, refusals, uploader_name},
 };
@@ -37,6 +37,8 @@ struct Account<'a> {
     name: &'a str,
     canvas_id: &'a str,
     id: &'a str,
+    /// What the roster has in the columns [`SIS_IDS`], if neither of them is `id`.
+    sis_ids: Option<&'a [String; 2]>,
 }
 
 impl Account<'_> {
@@ -79,11 +81,14 @@ impl Import {
                 _ if best.grade.is_err() => Text::new("import-not-graded"),
                 Err(why) => why.clone(),
                 Ok(account) if account.key().is_some_and(|key| uses[&key] > 1) => Text::new("import-twice"),
-                Ok(Account { name, canvas_id, id }) => {
+                Ok(Account { name, canvas_id, id, sis_ids }) => {
                     // Canvas would read such a row as the assignment's maximum.
                     let name = name.replace("Points Possible", "Points_Possible");
                     let score = possible.map_or_else(|| best.score(), |possible| scaled(best, points, possible));
-                    let [user, login] = [is_key[1], is_key[0]].map(|is_other| if is_other { "" } else { *id });
+                    let [user, login] = match sis_ids {
+                        Some(own) => own.each_ref().map(String::as_str),
+                        None => [is_key[1], is_key[0]].map(|is_other| if is_other { "" } else { *id }),
+                    };
                     import.csv += &csv_line(&[&name, *canvas_id, user, login, "", &score].map(str::to_owned));
                     continue;
                 }
@@ -164,11 +169,11 @@ fn forget_similar_names(students: &[Student<'_>], roster: &RosterIndex<'_>, memb
 }
 
 fn account_in(roster: &Roster, member: usize) -> Result<Account<'_>, Text> {
-    let (name, key) = (&*roster.members[member].name, &*roster.members[member].key);
+    let RosterMember { name, key, sis_ids, .. } = &roster.members[member];
     match roster.key_title {
-        _ if key.is_empty() || is_formula(key) => Err(Text::new("import-no-key").with("name", name)),
-        Some(_) => Ok(Account { name, canvas_id: "", id: key }),
-        None => Ok(Account { name, canvas_id: key, id: "" }),
+        _ if key.is_empty() || is_formula(key) => Err(Text::new("import-no-key").with("name", name.as_str())),
+        Some(_) => Ok(Account { name, canvas_id: "", id: key, sis_ids: None }),
+        None => Ok(Account { name, canvas_id: key, id: "", sis_ids: Some(sis_ids) }),
     }
 }
 
@@ -186,7 +191,7 @@ fn typed_accounts<'a>(students: &[Student<'a>]) -> Vec<Result<Account<'a>, Text>
                 return Err(Text::new("import-other-kind").with("id", id.as_str()));
             }
         }
-        Ok(Account { name, canvas_id: student.canvas_id.unwrap_or_default(), id })
+        Ok(Account { name, canvas_id: student.canvas_id.unwrap_or_default(), id, sis_ids: None })
     };
     students.iter().map(account).collect()
 }

@@ -27,6 +27,8 @@ pub struct RosterMember {
     pub key: String,
     /// The student's ID numbers, logins and email addresses.
     pub ids: Vec<String>,
+    /// The SIS User ID and the SIS Login ID, if an import has to repeat them next to the key.
+    pub sis_ids: [String; 2],
 }
 
 /// A column in Canvas's gradebook.
