@@ -148,6 +148,16 @@ fn a_rosters_sis_ids_stay_in_their_columns() {
 }
 
 #[test]
+fn the_advice_for_moodle_maps_the_student_and_the_grade() {
+    let import = whole_import(&[["a", "Bob Smith", "5"]], CLASS);
+    let title = import.csv.lines().next().and_then(|titles| titles.rsplit('"').nth(1)).expect("a title");
+    let advice: String = import.advice.iter().map(say).collect();
+    for part in ["calls “Student ID”", &format!("Under “Grade item mappings”, map “{title}”")] {
+        assert!(advice.contains(part), "{part}: {advice}");
+    }
+}
+
+#[test]
 fn a_roster_without_its_zeros_gets_a_warning() {
     let warns = |typed, listed| {
         import(&[["a", "Ada", typed]], Some(&format!("Name,Student ID\nAda,{listed}"))).1.contains("leading zeros")

@@ -99,8 +99,8 @@ impl Import {
         import.advice.extend((!knows_uploaders).then(|| Text::new("import-anonymous")));
         import.advice.extend(match (roster.map(|roster| &roster.key_title), possible) {
             (None, _) => advice_without_roster(&accounts),
-            (Some(Some(title)), _) if !is_key.contains(&true) => {
-                Some(Text::new("import-map").with("column", title.as_str()))
+            (Some(Some(column)), _) if !is_key.contains(&true) => {
+                Some(Text::new("import-map").with("column", column.as_str()).with("title", title.as_str()))
             }
             (_, Some(possible)) => Some(
                 Text::new("import-scaled").with("title", title.as_str()).with("points", decimal(possible as usize)),
