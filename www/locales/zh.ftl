@@ -1934,6 +1934,7 @@ roster-several = { $files } 都可能是名单。请只添加其中一个。
 roster-spreadsheet = 这是电子表格，但名单必须是 CSV 文件。请导出或另存为 UTF-8 编码的 CSV。
 roster-too-large = 名单太大，上限是 { $mb } MB、{ $rows } 行。请删除成绩列，或者按班级分别导出。
 roster-open-quote = 第 { $line } 行有一个引号没有闭合。请删除它，或者重新导出名单。
+roster-encoding = 名单不是 UTF-8 编码，其中的姓名可能读错了：读到了“{ $name }”，却找不到“{ $typed }”。请重新导出名单，或者在电子表格软件里另存为“CSV UTF-8”。
 roster-no-columns = 开头几行里找不到姓名和学号的列标题。请从 Canvas 或 Moodle 导出成绩册，或者把两列分别命名为“姓名”和“学号”。
 roster-no-id = 名单有这些列：{ $found }，但没有一列是能识别的学号标题。请把学号那一列命名为“{ $title }”。
 roster-no-name = 名单有这些列：{ $found }，但没有一列是能识别的姓名标题。请把姓名那一列命名为“{ $title }”。

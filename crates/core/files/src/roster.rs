@@ -8,7 +8,7 @@ use quorum_kernel::{Text, text};
 use quorum_lesson::clean_name;
 use quorum_scene::{Assignment, Roster, RosterMember};
 
-use crate::text::decode;
+use crate::text::{decode, has_unknown_encoding};
 use columns::{Columns, Row, cell, missing_titles};
 
 /// The maximum size of a roster, in bytes.
@@ -59,7 +59,7 @@ pub fn read(bytes: &[u8]) -> Result<Roster, Text> {
     let has_canvas_numbers = columns.is_canvas && !columns.ids.contains(&columns.key);
     let key_title = (!has_canvas_numbers).then(|| titles[columns.key].clone());
     let assignments = if columns.is_canvas { assignments(titles, body) } else { Vec::new() };
-    Ok(Roster { key_title, members, assignments })
+    Ok(Roster { key_title, members, assignments, is_encoding_guessed: has_unknown_encoding(bytes) })
 }
 
 fn too_large() -> Text {

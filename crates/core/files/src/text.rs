@@ -16,7 +16,7 @@ pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, Text> {
     check_is_text(bytes)?;
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     // The detector would be slow for a long history. Without input, it says UTF-8, and `decode` follows a byte order mark.
-    if Encoding::for_bom(bytes).is_none() && str::from_utf8(bytes).is_err() {
+    if has_unknown_encoding(bytes) {
         detector.feed(bytes, true);
     }
     let (text, _, is_damaged) = detector.guess(None, Utf8Detection::Allow).decode(bytes);
@@ -26,4 +26,9 @@ pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, Text> {
         return Err(text!("saved-encoding", line));
     }
     Ok(text)
+}
+
+/// Whether [`decode`] has to guess the encoding. In a short text, the guess can be wrong.
+pub(crate) fn has_unknown_encoding(bytes: &[u8]) -> bool {
+    Encoding::for_bom(bytes).is_none() && str::from_utf8(bytes).is_err()
 }

@@ -158,6 +158,23 @@ fn the_advice_for_moodle_maps_the_student_and_the_grade() {
 }
 
 #[test]
+fn a_guessed_encoding_has_to_agree_with_the_submissions() {
+    let check = |roster: &[u8], names: &[&str]| {
+        let files = Vec::from_iter(names.iter().map(|name| ["a", *name, "7"]));
+        read(roster).expect("it's valid").check_encoding(&graded(&files)).map_err(|why| say(&why))
+    };
+    let western = b"Name;Matr.-Nr.\r\nM\xfcller, J\xfcrgen;7\r\nAda Lovelace;8\r\n";
+    assert_eq!(check(western, &["Jürgen Müller", "Zoe Day"]), Ok(()), "the name is confirmed");
+    assert_eq!(check(western, &["Jürgen"]), Ok(()), "a part of the name and the ID confirm it too");
+    assert_eq!(check(western, &["Ada Lovelace"]), Ok(()), "no submission needs the name");
+    assert_eq!(check("Name,ID\nJürgen Müller,7".as_bytes(), &["Zoe Day"]), Ok(()), "nothing was guessed");
+
+    // Excel's plain CSV on a Mac has Jürgen Müller in an encoding that's never guessed.
+    let why = check(b"Name,ID\nJ\x9frgen M\x9fller,7\n", &["Jürgen Müller"]).expect_err("the name is misread");
+    assert!(why.contains("nobody called “Jürgen Müller”") && why.contains("CSV UTF-8"), "{why}");
+}
+
+#[test]
 fn a_roster_without_its_zeros_gets_a_warning() {
     let warns = |typed, listed| {
         import(&[["a", "Ada", typed]], Some(&format!("Name,Student ID\nAda,{listed}"))).1.contains("leading zeros")

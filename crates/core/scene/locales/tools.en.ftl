@@ -221,6 +221,7 @@ roster-several = { $files } could each be the roster. Add only one of them.
 roster-spreadsheet = This is a spreadsheet, but the roster has to be a CSV file. Export or save it as CSV in UTF-8.
 roster-too-large = The roster is too large. It can have { $mb } MB and { $rows } rows. Remove the columns with grades, or export one section at a time.
 roster-open-quote = Line { $line } has a quotation mark that’s never closed. Remove it, or export the roster again.
+roster-encoding = The roster isn’t in UTF-8, so its names may have been misread: it seems to have “{ $name }”, and it has nobody called “{ $typed }”. Export it again, or save it as “CSV UTF-8” in your spreadsheet.
 roster-no-columns = The first rows have no titles for a name and an ID. Export the gradebook from Canvas or Moodle, or call two columns “Name” and “Student ID”.
 roster-no-id = The roster has the columns { $found }, but none of them is a known title for an ID. Call that column “{ $title }”.
 roster-no-name = The roster has the columns { $found }, but none of them is a known title for a name. Call that column “{ $title }”.

@@ -5,7 +5,10 @@ use std::collections::BTreeMap;
 use quorum_kernel::Text;
 use serde::{Deserialize, Serialize};
 
-use super::names::{Name, NameIndex, words};
+use super::{
+    graded_file::GradedFile,
+    names::{Name, NameIndex, words},
+};
 
 /// A course's students and assignments.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -16,6 +19,8 @@ pub struct Roster {
     pub members: Vec<RosterMember>,
     /// The assignments, if the file is a gradebook from Canvas.
     pub assignments: Vec<Assignment>,
+    /// Whether the file is in an older encoding, which had to be guessed. See [`Roster::check_encoding`].
+    pub is_encoding_guessed: bool,
 }
 
 /// One student in a roster.
@@ -60,6 +65,28 @@ impl Roster {
                 Err(Text::new("roster-assignment").with("name", name).with("known", known))
             }
         }
+    }
+
+    /// Makes sure that a guessed encoding costs nobody a grade. Call it before anything is matched with the roster.
+    ///
+    /// # Errors
+    /// If a submission's name isn't in the roster, and could be a non-ASCII name that no submission confirms.
+    pub fn check_encoding<'a>(&self, files: impl IntoIterator<Item = &'a GradedFile>) -> Result<(), Text> {
+        if !self.is_encoding_guessed {
+            return Ok(());
+        }
+        let (index, mut stranger) = (RosterIndex::new(self), None);
+        let mut is_doubtful = Vec::from_iter(self.members.iter().map(|member| !member.name.is_ascii()));
+        for grade in files.into_iter().flat_map(|graded| &graded.grade) {
+            let typed = Name::new(&grade.name);
+            let mut found = index.names.find(&typed);
+            let owners = index.with_id(&grade.student).iter().copied();
+            found.extend(owners.filter(|owner| typed.fits(&Name::new(&self.members[*owner].name))));
+            stranger = stranger.or(found.is_empty().then_some(grade.name.as_str()));
+            found.into_iter().for_each(|member| is_doubtful[member] = false);
+        }
+        let (Some(typed), Some(member)) = (stranger, is_doubtful.iter().position(|it| *it)) else { return Ok(()) };
+        Err(Text::new("roster-encoding").with("typed", typed).with("name", self.members[member].name.as_str()))
     }
 
     /// Whether an import identifies students by Canvas's column with this title.
