@@ -887,8 +887,31 @@ print-one-variation = 在网站上，每名学生的局面由其姓名决定。�
 print-impossible = 做不到。
 print-right = ✓ 正确答案：
 print-wait = 播放 { MS($us) }。
-print-events = 前进 { $n } 个事件。
-print-until = 播放到以下条件成立：
+print-until = 播放 { MS($us) }，直到发生这件事：{ $event }
+print-run-to = 等{ $letter }走到半路。
+print-to-goal = 继续播放，直到达成目标。
+print-press = 点击“{ $button }”。
+print-request = 让 { $node } 发出请求“{ $request }”。
+print-delay = 把{ $letter }延迟 { $ms } ms。
+print-on-letter = { $verb ->
+    [deliver] 投递{ $letter }。
+    [duplicate] 把{ $letter }重复一次。
+   *[drop] 丢弃{ $letter }。
+  }
+print-on-node = { $verb ->
+    [restart] 重启 { $node }。
+    [wipe] 清空 { $node } 的磁盘。
+    [pause] 暂停 { $node }。
+    [resume] 恢复 { $node }。
+    [isolate] 隔离 { $node }。
+    [rejoin] 重新连接 { $node }。
+   *[crash] 让 { $node } 崩溃。
+  }
+print-on-link = { $verb ->
+    [heal] 恢复{ $link }的链路。
+   *[cut] 切断{ $link }的链路。
+  }
+print-cause = 让这件事发生：{ $event }
 
 # The text of www/index.html, for loading and failures. Each message has to be one line without arguments.
 broken-title = 页面出错了
@@ -1802,7 +1825,6 @@ turn-safe = 所有保证依然成立。
 caption-step-start = 你回到了起点
 screen-story = 前文
 screen-timeline = 时间线
-print-run-to = 等这条消息走到半路：
 problem-no-moves = 这类操作已经用完了。撤销一步，再试试别的办法。
 hand-in-other-edition = 这份作业属于本课的第 { $edition } 版。请用那一版的文件来评分。
 index-not-in-unit = “{ $id }”不在任何单元中。请把它加入一个单元，或从这里删除

@@ -1,5 +1,6 @@
 //! The lessons have all their text, and the lesson check finds mistakes. The command line's tests run it on all lessons.
 
+mod answer_keys;
 mod assigned;
 mod author;
 mod board_cache;

@@ -428,11 +428,31 @@ print-one-variation = On the site, each student’s name picks other positions. 
 print-impossible = It can’t be done.
 print-right = ✓ Correct:
 print-wait = Play for { MS($us) }.
-print-events = Go forward { $n ->
-    [one] one event
-   *[other] { $n } events
-  }.
-print-until = Play until this is true:
+print-until = Play for { MS($us) }, until this happens: { $event }
+print-run-to = Wait until { $letter } is halfway.
+print-to-goal = Play until you reach the goal.
+print-press = Press “{ $button }”.
+print-request = Have { $node } send the request “{ $request }”.
+print-delay = Delay { $letter } by { $ms } ms.
+print-on-letter = { $verb ->
+    [deliver] Deliver { $letter }.
+    [duplicate] Duplicate { $letter }.
+   *[drop] Drop { $letter }.
+  }
+print-on-node = { $verb ->
+    [restart] Restart { $node }.
+    [wipe] Wipe { $node }’s disk.
+    [pause] Pause { $node }.
+    [resume] Resume { $node }.
+    [isolate] Isolate { $node }.
+    [rejoin] Reconnect { $node }.
+   *[crash] Crash { $node }.
+  }
+print-on-link = { $verb ->
+    [heal] Heal the link { $link }.
+   *[cut] Cut the link { $link }.
+  }
+print-cause = Make this happen: { $event }
 
 ## Puzzles, fixes, medals, incidents and the map
 rules-title = The rules of the correct protocol
@@ -444,7 +464,6 @@ rules-line = Show the line of code
 
 # A step in which the learner is a node.
 edition-title = { $title } (edition { $n })
-print-run-to = Wait until this message is halfway:
 
 ## Other pages and dialogs
 

@@ -5,6 +5,7 @@ mod gradebook;
 mod holdings;
 pub mod i18n;
 mod sequence;
+mod solution;
 pub mod source;
 pub mod stage_words;
 mod storyboard;
@@ -18,5 +19,6 @@ pub use gradebook::{
 pub use holdings::{Held, Holdings};
 pub use quorum_scene_model::*;
 pub use sequence::{Sequence, SequenceRow, formal_name};
+pub use solution::PlayedSolution;
 pub use storyboard::Moment;
 pub use text_check::check_texts;

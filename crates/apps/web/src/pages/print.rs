@@ -61,6 +61,6 @@ async fn play_all(files: LessonFiles, with_answers: bool) -> Result<Played, Text
     if files.lesson.is_game() {
         game::play_for_print(files, with_answers).await.map(Played::Game)
     } else {
-        timed::play_for_print(files).await.map(Played::Steps)
+        timed::play_for_print(files, with_answers).await.map(Played::Steps)
     }
 }

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use quorum_kernel::{CompactSort, Text, digest};
 use quorum_lesson::{
-    Move, Step, StepTask, Turn,
+    Step, StepTask, Turn,
     prose::{Question, Section},
 };
-use quorum_scene::{Command, LessonSource, Scene, TaskView, i18n::time};
+use quorum_scene::{Command, LessonSource, PlayedSolution, Scene, TaskView, i18n::time};
 use yew::{ContextProvider, Html, html};
 
 use crate::{
@@ -25,17 +25,20 @@ use crate::{
 pub struct PlayedStep {
     before: Rc<Scene>,
     after: Rc<Scene>,
+    /// Only the answer key has it.
+    solution: Option<Rc<PlayedSolution>>,
 }
 
 pub fn handout(files: &LessonFiles, played: &[PlayedStep], with_answers: bool) -> Html {
     let draw = |((number, step), played): ((u32, &Step), &PlayedStep)| {
-        Some(draw_step(number, step, files.prose.section(step.id())?, played, with_answers))
+        let solution = played.solution.as_ref().map(|it| it.sentences(&files.lesson, &files.prose)).unwrap_or_default();
+        Some(draw_step(number, step, files.prose.section(step.id())?, played, &solution, with_answers))
     };
     (1..).zip(&files.lesson.steps).zip(played).filter_map(draw).collect()
 }
 
 /// Opens each step, and plays its solution.
-pub async fn play_for_print(files: LessonFiles) -> Result<Vec<PlayedStep>, Text> {
+pub async fn play_for_print(files: LessonFiles, with_answers: bool) -> Result<Vec<PlayedStep>, Text> {
     let engine = EngineClient::default();
     let scene = async |command| {
         let reply = engine.ask(command).await.map_err(|problem| problem.text)?;
@@ -51,12 +54,24 @@ pub async fn play_for_print(files: LessonFiles) -> Result<Vec<PlayedStep>, Text>
             Err(_) if files.lesson.student_copy => before.clone(),
             after => after?,
         };
-        played.push(PlayedStep { before, after });
+        played.push(PlayedStep { before, after, solution: None });
+    }
+    // This comes last, because it leaves the run that the next step would continue.
+    for (index, step) in played.iter_mut().enumerate().filter(|_| with_answers) {
+        let solution = PlayedSolution::play(&files.lesson, index, async |command| engine.ask(command).await).await?;
+        step.solution = Some(Rc::new(solution));
     }
     Ok(played)
 }
 
-fn draw_step(number: u32, step: &Step, section: &Section, played: &PlayedStep, with_answers: bool) -> Html {
+fn draw_step(
+    number: u32,
+    step: &Step,
+    section: &Section,
+    played: &PlayedStep,
+    solution: &[String],
+    with_answers: bool,
+) -> Html {
     let renderer = ProseRenderer { legend: played.before.legend.clone() };
     let shows_result = with_answers || matches!(step.ask, StepTask::Watch { .. } | StepTask::Do { .. });
     let has_run = !matches!(
@@ -82,8 +97,8 @@ fn draw_step(number: u32, step: &Step, section: &Section, played: &PlayedStep, w
             } else if let Some(asked) = &section.question {
                 { question(asked, step, &played.after, with_answers, &renderer) }
             }
-            if let (true, Some(("solution", moves))) = (with_answers, step.script()) {
-                <div class="prose solution"><b>{ t!("print-solution") }</b><ol>{ for moves.iter().map(draw_move) }</ol></div>
+            if !solution.is_empty() {
+                <div class="prose solution"><b>{ t!("print-solution") }</b><ol>{ for solution.iter().map(|sentence| html! { <li>{ sentence.clone() }</li> }) }</ol></div>
             }
             if shows_result { <div class="prose">{ renderer.blocks(&section.then) }</div> }
         </section>
@@ -132,16 +147,4 @@ fn draw_turn(asked: &Turn, question: Option<&Question>, with_answers: bool, rend
 
 fn draw_answer(id: &str, is_right: bool, words: Html, why: Option<Html>) -> Html {
     html! { <li data-right={is_right.then(|| id.to_owned())}>if is_right { <b>{ t!("print-right") }{ " " }</b> }{ words }{ why }</li> }
-}
-
-fn draw_move(step: &Move) -> Html {
-    let (text, code) = match step {
-        Move::Act(label) => (None, Some(label.clone())),
-        Move::RunForMs(ms) => (Some(t!("print-wait", us = ms * 1_000)), None),
-        Move::RunForUs(us) => (Some(t!("print-wait", us = *us)), None),
-        Move::RunEvents(count) => (Some(t!("print-events", n = *count)), None),
-        Move::RunTo(message) => (Some(t!("print-run-to")), Some(message.clone())),
-        Move::RunUntil(condition) => (Some(t!("print-until")), Some(condition.0.to_string())),
-    };
-    html! { <li>{ text }{ " " }if let Some(code) = code { <code>{ code }</code> }</li> }
 }
