@@ -308,3 +308,34 @@ fn a_handout_of_a_game_has_each_position(page: &Page) {
     page.see("[data-printed=whole-sheet] .paper-question li");
     page.see_no("[data-right], [data-solution], [data-impossible]");
 }
+
+#[browser_test(LAPTOP.still())]
+fn only_the_key_has_a_finales_untaught_rules_and_what_it_leaves_out(page: &Page) {
+    const UNTAUGHT: &str = "Each attempt has a new ID";
+    page.go("lessons/invent-lock/?answer-key");
+    page.read("[data-printed=whole-sheet]", UNTAUGHT);
+    page.see("[data-printed=whole-sheet] [data-left-out=renew]");
+    page.go("lessons/invent-lock/?handout");
+    page.see_no("[data-right]");
+    page.see("[data-printed=whole-sheet] .paper-question li");
+    assert!(!page.text("main").contains(UNTAUGHT));
+    assert_eq!(page.count(".left-out"), 0);
+}
+
+#[browser_test(LAPTOP.still())]
+fn a_handout_has_each_levels_moves_and_budgets(page: &Page) {
+    page.go("lessons/invent-lock/?handout");
+    for words in ["Wait 1 s ×7", "Wake ×1", "Ada: Freeze ×1", "Bob: Like ×1"] {
+        page.read("[data-printed=not-your-key] .allowed-moves", words);
+    }
+}
+
+#[browser_test(LAPTOP.still())]
+fn a_games_key_fills_its_pages_and_shows_which_rules_are_new(page: &Page) {
+    page.go("lessons/invent-lock/?answer-key");
+    page.see(".rule-list .new");
+    let background = page.value("getComputedStyle(one('.rule-list .new')).backgroundColor", Value::Null);
+    assert_ne!(background, "rgba(0, 0, 0, 0)");
+    let pages = page.printed_pages();
+    assert!(pages <= 24, "{pages} pages");
+}

@@ -17,7 +17,7 @@ use super::{
     rules::{is_untaught, left_out, rule_list},
     words::{Words, line, sentence},
 };
-use crate::{files::LessonFiles, game::board::still, widgets::Styled};
+use crate::{files::LessonFiles, game::board::still, teach::levels::verb_words, widgets::Styled};
 
 /// A step's first screen, and how the checker plays it.
 #[derive(Clone)]
@@ -74,6 +74,7 @@ pub fn handout(files: &LessonFiles, steps: &[PrintedStep], with_answers: bool) -
                 <h2>{ format!("{}. {}", screen.step + 1, section.title) }</h2>
                 <div class="prose"><p>{ line(&section.body) }</p><p><b>{ line(&section.goal) }</b></p></div>
                 if !is_sheet { <div class="game" inert=true>{ for screen.frames.last().map(still) }</div> }
+                if is_level { { for allowed_moves(words) } }
                 if is_level || matches!(screen.task, Task::Exam { .. }) { { rule_list(words) } }
                 <div class="prose">
                     { for section.notes.iter().filter(|_| matches!(screen.task, Task::Tour { .. })).map(|note| crate::lesson::prose_blocks(&note.text)) }
@@ -91,6 +92,20 @@ pub fn handout(files: &LessonFiles, steps: &[PrintedStep], with_answers: bool) -
             <>{ for steps.iter().filter_map(step) }</>
         </Styled>
     }
+}
+
+/// A level's verbs with their budgets. Its picture only has the buttons of the first position.
+fn allowed_moves(words: Words<'_>) -> Option<Html> {
+    let item = |(verb, budget): (&String, &Option<u8>)| {
+        let action = verb_words(verb, Some(words.screen));
+        let words = match budget {
+            Some(count) => t!("print-budget", action = action, count = *count),
+            None => action,
+        };
+        html! { <li>{ words }</li> }
+    };
+    let verbs = &words.lesson.steps[words.screen.step].level()?.verbs;
+    Some(html! { <div class="allowed-moves"><b>{ t!("print-moves") }</b><ul>{ for verbs.iter().map(item) }</ul></div> })
 }
 
 /// The winning moves, or why there are none.
