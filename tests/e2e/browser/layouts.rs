@@ -103,6 +103,24 @@ fn page_up_undoes_each_page_down() {
     }
 }
 
+#[browser_test(LAPTOP.still())]
+fn page_up_goes_back_from_the_last_page(page: &Page) {
+    page.go("lessons/fencing-tokens/?step=never-repeat&lecture");
+    page.see("[data-step=never-repeat] .seat");
+    page.full_speed();
+    let mut slides = vec![page.value(SLIDE, Value::Null)];
+    while page.count("[data-main=leave]") == 0 {
+        assert!(slides.len() < 60, "Page Down doesn't reach the end: {slides:#?}");
+        slides.push(turn_page(page, "PageDown"));
+    }
+    page.press("PageDown");
+    page.see("[data-ending]");
+    page.press("PageUp");
+    page.see("[data-main=leave]");
+    assert_eq!(Some(page.value(SLIDE, Value::Null)), slides.pop());
+    assert_eq!(Some(turn_page(page, "PageUp")), slides.pop());
+}
+
 /// The second size is a Full HD screen at 200% zoom.
 #[test]
 fn a_frame_and_a_zoomed_projector_have_the_stage_next_to_the_text() {

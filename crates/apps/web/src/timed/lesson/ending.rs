@@ -23,13 +23,15 @@ pub struct Ending<'a> {
     pub is_assigned: bool,
     /// `None` unless there's work to hand in.
     pub on_hand_in: Option<&'a Callback<()>>,
+    /// Returns to the last step. Only a lecture has it.
+    pub on_back: Option<Callback<()>>,
     /// The learner's protocol, if the lesson has one.
     pub card: Option<Html>,
 }
 
 impl Ending<'_> {
     pub fn draw(self, renderer: &ProseRenderer) -> Html {
-        let Self { scene, lesson, source, prose, go_to, title, is_assigned, on_hand_in, card } = self;
+        let Self { scene, lesson, source, prose, go_to, title, is_assigned, on_hand_in, on_back, card } = self;
         let words = prose.end.as_ref();
         // Medals say more than a count of first answers, which would punish trying a wrong fix.
         let has_puzzles = source.steps.iter().any(|step| step.frame.puzzle.is_some());
@@ -55,6 +57,7 @@ impl Ending<'_> {
                     }
                     <a href="#/">{ t!("task-lessons") }{ draw_icon("chevron-right") }</a>
                     if let Some(on_hand_in) = on_hand_in { <button onclick={on_hand_in.reform(|_| ())}>{ t!("hand-in-ending") }{ draw_icon("download") }</button> }
+                    if let Some(on_back) = on_back { <button data-action="back" onclick={on_back.reform(|_| ())}>{ t!("screen-read-back") }{ draw_icon("chevron-left") }</button> }
                 </nav>
             </div>
         }

@@ -83,7 +83,7 @@ fn handle(session: &Session, key: &str, is_lecture: bool) -> bool {
     let press = |selector| find(selector).iter().for_each(web_sys::HtmlElement::click);
     match key {
         "ArrowRight" | "PageDown" if is_lecture => press("[data-main]"),
-        "ArrowLeft" | "PageUp" if is_lecture => press(".way-on [data-action=back]"),
+        "ArrowLeft" | "PageUp" if is_lecture => press(":is(.way-on, .ending) [data-action=back]"),
         "n" | "N" if is_lecture => session.skip_steps(1),
         "p" | "P" if is_lecture => session.skip_steps(-1),
         " " | "k" | "K" => press("[data-main]"),

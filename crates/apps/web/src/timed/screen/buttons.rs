@@ -167,7 +167,9 @@ impl Player<'_> {
             Next::Start => (action, words, next_beat),
             _ => (action, words, press),
         };
-        (action, words, press.map(|press| self.in_lecture(press)))
+        // The last page has its own way back.
+        let is_finish = action == "leave" && lesson.step as usize + 1 == lesson.steps.len();
+        (action, words, press.map(|press| if is_finish { press } else { self.in_lecture(press) }))
     }
 
     /// Lets a lecturer take a press back.

@@ -113,30 +113,34 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
         });
         html! { <ProtocolCard {scene} lesson={files.lesson.clone()} prose={prose.clone()} has_ended={*ended} go_to={go_to.clone()} {on_replay} /> }
     });
-    let content = match scene.as_ref().zip(lesson) {
-        Some((scene, lesson)) if *ended => {
-            let on_hand_in = session.opening(Some(Dialog::HandIn));
-            let on_hand_in = props.has_hand_in.then_some(&on_hand_in);
-            let ending = Ending {
-                scene,
-                lesson,
-                source: &files.lesson,
-                prose,
-                is_assigned: props.is_assigned,
-                go_to: &go_to,
-                title: &title,
-                on_hand_in,
-                card: card.clone(),
-            };
-            html! { <div class="lesson" lang={*lang}>{ ending.draw(&ProseRenderer { legend: scene.legend.clone() }) }</div> }
-        }
+    let is_lecture = layout == Layout::Lecture;
+    let open = scene.as_ref().zip(lesson);
+    let ending = open.filter(|_| *ended).map(|(scene, lesson)| {
+        let on_hand_in = session.opening(Some(Dialog::HandIn));
+        let on_hand_in = props.has_hand_in.then_some(&on_hand_in);
+        let ending = Ending {
+            scene,
+            lesson,
+            source: &files.lesson,
+            prose,
+            is_assigned: props.is_assigned,
+            go_to: &go_to,
+            title: &title,
+            on_hand_in,
+            on_back: is_lecture.then(|| set_state(&ended).reform(|()| false)),
+            card: card.clone(),
+        };
+        html! { <div class="lesson" lang={*lang}>{ ending.draw(&ProseRenderer { legend: scene.legend.clone() }) }</div> }
+    });
+    let content = match open {
+        Some(_) if *ended && !is_lecture => Html::default(),
         Some((scene, lesson)) => {
             let next = lesson.step + 1;
             let is_last = next as usize >= lesson.steps.len();
             let on_leave = if is_last { set_state(&ended).reform(|()| true) } else { go_to.reform(move |()| next) };
             html! {
                 <StepView session={session.clone()} scene={scene.clone()} source={files.lesson.clone()} prose={prose.clone()} lang={*lang} {on_said}
-                    on_hint={props.on_hint.clone()} {on_leave} workshop={props.workshop.clone()} lends_view={tab == Some(Tab::Timeline)} />
+                    on_hint={props.on_hint.clone()} {on_leave} workshop={props.workshop.clone()} lends_view={tab == Some(Tab::Timeline)} has_ended={*ended} />
             }
         }
         None => waiting_stage(session, Some(files.route())),
@@ -152,6 +156,7 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
             { bar_between_scenes(session, header) }
             <@{main} class="below-bar">
                 <>{ content }</>
+                <>{ for ending }</>
                 if let Some((scene, tab)) = scene.clone().zip(tab) {
                     <Drawer session={session.clone()} {scene} {tab} {card} story={story.borrow().clone()} />
                 }
@@ -160,7 +165,7 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
             // Somebody who only looks at the first step shouldn't pay for another engine.
             <>if layout == Layout::Normal && lesson.is_some_and(|lesson| lesson.step > 0) { <NextEngine id={files.id.clone()} /> }</>
             <Definitions terms={props.terms.clone()} />
-            <>{ dialog(session, Some(files.clone()), None, layout == Layout::Lecture) }</>
+            <>{ dialog(session, Some(files.clone()), None, is_lecture) }</>
         </>
     };
     screen_root(session, layout, None, *ended, screen)

@@ -40,6 +40,8 @@ pub struct StepProps {
     pub workshop: Option<Html>,
     /// Whether the engine's open view is the drawer's.
     pub lends_view: bool,
+    /// Whether the lesson's last page is open instead. The step then only keeps its state, so that a lecturer can go back.
+    pub has_ended: bool,
 }
 
 /// Where a step is shown.

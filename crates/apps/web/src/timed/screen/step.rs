@@ -139,7 +139,7 @@ pub fn StepView(props: &StepProps) -> Html {
     });
     let words = |note: &Aside| (note.id.clone(), word_count(&plain(&note.text)));
     session.set_notes(situation.iter().flat_map(|it| &it.section.notes).map(words).collect());
-    let player = situation.filter(|_| has_cards).map(|situation| {
+    let player = situation.filter(|_| has_cards && !props.has_ended).map(|situation| {
         let surroundings =
             Surroundings { subjects, layout: query.layout, main_button, news: news.clone(), trail, on_return };
         Player::new(props, situation, reading.clone(), set_reading, surroundings)
@@ -151,6 +151,9 @@ pub fn StepView(props: &StepProps) -> Html {
     use_effect_with(is_still.then_some(story), move |story| {
         story.iter().flatten().for_each(|it| on_said.emit(it.clone()))
     });
+    if props.has_ended {
+        return Html::default();
+    }
     html! {
         <div class="frame" data-loading={(!has_cards).then_some("")}>
             if situation.is_none() { <p class="missing">{ t!("task-no-words") }</p> } else { { player.map(|player| player.draw()) } }
