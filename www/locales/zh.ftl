@@ -485,6 +485,7 @@ progress-file-not-stored = 浏览器不允许本页面存储数据，或存储�
 start-over = 从头开始
 start-over-title = 从头开始学习“{ $title }”？
 start-over-words = 这会删除这一课的进度、尚未提交的作业，以及当前运行和它的所有分支，且无法撤销。
+start-over-lab = 这会删除这个实验的进度和测试结果。你的代码会保留，但提交之前需要重新运行测试。
 keep-progress = 保留进度
 
 # Around the lesson

@@ -20,6 +20,20 @@ fn open_lab(page: &Page) {
     wait_for_code(page, "TODO");
 }
 
+#[browser_test(LAPTOP.still())]
+fn starting_a_lab_over_keeps_its_code_and_says_so(page: &Page) {
+    page.store(STORED, "// my own code");
+    page.go("#/lesson/lab-lock");
+    page.show("Code");
+    wait_for_code(page, "my own code");
+    page.use_menu("forget");
+    page.read("dialog[open]", "Your code stays");
+    page.click("[data-action=start-over]");
+    page.see_no("dialog[open]");
+    page.show("Code");
+    wait_for_code(page, "my own code");
+}
+
 /// Makes the host serve the lab with only these tests, and returns it.
 fn keep_tests(page: &Page, tests: [&str; 2]) -> Value {
     let mut lab: Value = serde_json::from_str(&page.site_file(LAB)).expect("JSON");

@@ -136,6 +136,7 @@ progress-file-not-stored = Some of your progress couldn’t be imported, because
 start-over = Start over
 start-over-title = Start “{ $title }” over?
 start-over-words = This deletes your progress in this lesson, any work that you haven’t handed in, and the current run with all its branches. You can’t undo this.
+start-over-lab = This deletes your progress in this lab and your test results. Your code stays, but you have to test it again before you hand it in.
 keep-progress = Keep my progress
 
 # Around the lesson

@@ -28,7 +28,7 @@ pub use self::{
     next::{LessonsAfter, NextEngine},
     notices::{dead_end, fallback_link, lesson_failed, lesson_loading, notice, run_failed},
     prose::ProseRenderer,
-    start_over::confirm_start_over,
+    start_over::{confirm_lab_start_over, confirm_start_over},
     terms::{Definitions, english_name},
 };
 use crate::{

@@ -11,7 +11,7 @@ use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo
 
 use crate::{
     files::{LessonFiles, Terms, Work, use_glossary},
-    lesson::{confirm_start_over, draft_banner, edition_banner, hand_in_dialog},
+    lesson::{confirm_lab_start_over, confirm_start_over, draft_banner, edition_banner, hand_in_dialog},
     platform::{Layout, Loaded, engine::search_script, set_state, site, use_query, use_translation},
     timed::{
         lesson::{ChallengeDialog, Workshop, use_work_tracking},
@@ -80,6 +80,7 @@ pub fn TimedLesson(props: &TimedLessonProps) -> Html {
     // How often the lesson was started over.
     let turn = use_state_eq(|| 0_u32);
     let confirm = set_state(&confirming);
+    let confirmation = if files.lesson.runs_programs() { confirm_lab_start_over } else { confirm_start_over };
     let start_over = {
         let (session, confirming, turn, work) = (session.clone(), confirming.clone(), turn.clone(), work.clone());
         let restart = Command::OpenLesson(source(SavedProgress::default()));
@@ -119,7 +120,7 @@ pub fn TimedLesson(props: &TimedLessonProps) -> Html {
                 { hand_in_dialog(files.clone(), work.clone(), lesson.steps, session.opening(None)) }
             }
             if let Some((step, moves)) = challenged { <ChallengeDialog files={files.clone()} {step} {moves} on_close={session.opening(None)} /> }
-            if *confirming { { confirm_start_over(&files.prose.title, &confirm.reform(|()| false), &start_over) } }
+            if *confirming { { confirmation(&files.prose.title, &confirm.reform(|()| false), &start_over) } }
         </>
     }
 }
