@@ -207,3 +207,18 @@ fn a_lab_gets_another_write_step(page: &Page) {
     works(page);
     page.must_be_accessible("a lab in the editor");
 }
+
+#[browser_test(Screen { width: 1280, height: 800, ..LAPTOP.still() })]
+fn a_level_looks_in_the_editor_as_it_does_on_the_board(page: &Page) {
+    page.go("#/board/invent-lock?step=two-likes&make-level");
+    page.choose("[name=goal]", "two-likes");
+    page.click("[data-action=new-lesson]");
+    page.read(".desk .budgets", "Bob: Like");
+    page.until(
+        "a board with room for two people",
+        "one('.preview .playfield')?.getBoundingClientRect().width > 700",
+        "",
+    );
+    page.click("[data-action=add-level]");
+    page.see("[data-tab=level][aria-pressed=true]");
+}

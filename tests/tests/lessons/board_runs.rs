@@ -223,3 +223,18 @@ fn the_makers_suggestion_becomes_small_enough_to_search() {
     assert!((1..=3).contains(&searches), "{searches}");
     assert!((0..20).any(|_| !run.question.lower_budgets()) && run.question.verbs.values().all(|it| *it == Some(1)));
 }
+
+#[test]
+fn the_maker_only_adds_timeouts_if_servers_have_timers() {
+    for (id, has_timers) in [("invent-lock", false), ("invent-raft", true)] {
+        let (lesson, (game, _)) = (lesson(id), game(id));
+        let mut levels =
+            game.steps.iter().filter_map(|step| step.level()).filter(|it| !it.verbs.contains_key("timeout"));
+        let adds_timeouts = levels.any(|level| {
+            let mut run = BoardRun::of_level(&lesson, &level.id).expect("a level");
+            run.allow_moves_for(level, &game);
+            run.question.verbs.contains_key("timeout")
+        });
+        assert_eq!(adds_timeouts, has_timers, "{id}");
+    }
+}

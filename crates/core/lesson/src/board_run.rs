@@ -216,8 +216,11 @@ impl BoardRun {
             |verb: &str| self.has_nodes_in(game, verb) && (needs_end || !["let-go", "cut", "drop"].contains(&verb));
         let mut verbs: Verbs = level.verbs.clone().into_iter().filter(|(verb, _)| is_useful(verb)).compact_collect();
         let has_timeout = verbs.keys().any(|verb| verb.starts_with("timeout"));
+        // A plain `timeout` is for servers, and those of some games have no timers.
+        let mut in_game = game.steps.iter().filter_map(|step| step.level()).flat_map(|level| level.verbs.keys());
+        let needs_timeout = !has_timeout && in_game.any(|verb| verb == "timeout" || verb.starts_with("timeout n"));
         for (verb, budget) in [("deliver", None), ("timeout", Some(2))] {
-            if !needs_end && self.verbs.iter().any(|own| own == verb) && !(verb == "timeout" && has_timeout) {
+            if !needs_end && self.verbs.iter().any(|own| own == verb) && (verb != "timeout" || needs_timeout) {
                 verbs.entry(verb.to_owned()).or_insert(budget);
             }
         }

@@ -1,5 +1,6 @@
 //! What the page needs from the browser and the site: addresses, storage, downloads, workers, the language and the focus.
 
+pub mod board_program;
 pub mod browser;
 mod callbacks;
 pub mod engine;

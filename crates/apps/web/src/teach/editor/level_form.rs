@@ -1,13 +1,18 @@
 //! The fields for a level on the board: its verbs, its rules and its repair.
 
-use quorum_board::{Game, format::SheetRule};
+use std::rc::Rc;
+
+use quorum_board::{
+    Game, Request,
+    format::{SheetRule, Verbs},
+};
 use quorum_lesson::{BoardRun, author::Work};
 use serde_json::{Value, json};
-use yew::{Html, html};
+use yew::{Callback, Html, Properties, component, html};
 
 use super::{markdown::Spot, state::Editor};
 use crate::{
-    platform::{Query, Route},
+    platform::{Query, Route, board_program::BoardProgram, use_refreshed, use_translation},
     teach::levels::{Budgets, offered_verbs},
     widgets::Styled,
 };
@@ -27,14 +32,15 @@ pub fn level_fields(editor: &Editor, step: usize) -> Option<Html> {
     let (game, level) = (lesson.game()?, lesson.steps.get(step)?.level()?);
     let (run, path) = (BoardRun::of_level(&lesson, &level.id)?, format!("{}/verbs", draft.path(step)));
     let on_change = editor.on(move |editor, verbs| editor.edit_step(step, |draft| draft.set(&path, json!(verbs))));
-    let budgets = Budgets { verbs: &level.verbs, offered: &offered_verbs(&game, &run), screen: None, on_change };
     let form = LevelForm { editor, game: &game, step, sheet: lesson.sheet_id().unwrap_or_default() };
     let blanks = Vec::from_iter(game.rules().iter().filter(|rule| rule.options.len() > 1));
     let sandbox = Route::Board(lesson.id.clone()).href()
         + &Query { step: Some(run.step.clone()), make_level: true, ..Query::default() }.suffix();
     Some(html! {
         <>
-            <Styled file="details.css">{ budgets.draw() }</Styled>
+            <Styled file="details.css">
+                <LevelBudgets protocol={draft.protocol().to_owned()} game={Rc::new(game.clone())} run={run.clone()} verbs={level.verbs.clone()} {on_change} />
+            </Styled>
             <p class="note" data-par={level.par.map_or_else(|| "none".to_owned(), |par| par.to_string())}>
                 { level.par.map_or_else(|| t!("editor-level-impossible"), |par| t!("editor-level-par", count = par)) }
                 { " " }<a data-action="change-position" href={sandbox}>{ t!("editor-level-position") }</a>
@@ -45,6 +51,28 @@ pub fn level_fields(editor: &Editor, step: usize) -> Option<Html> {
             }
         </>
     })
+}
+
+#[derive(Properties, PartialEq)]
+struct LevelBudgetsProps {
+    protocol: String,
+    game: Rc<Game>,
+    /// The level's position.
+    run: BoardRun,
+    verbs: Verbs,
+    on_change: Callback<Verbs>,
+}
+
+/// Only the board's program knows the words on a request's button, so it's asked for a board that has all requests.
+#[component]
+fn LevelBudgets(LevelBudgetsProps { protocol, game, run, verbs, on_change }: &LevelBudgetsProps) -> Html {
+    use_translation();
+    let offered = offered_verbs(game, run);
+    let requests = offered.iter().filter(|verb| verb.starts_with("request ")).map(|verb| (*verb).to_owned());
+    let position = BoardRun { verbs: requests.collect(), ..run.clone() }.position();
+    let (protocol, request) = (protocol.clone(), Request::Show(Box::new(((**game).clone(), position.clone()))));
+    let screen = use_refreshed(position, async move { BoardProgram::start(&protocol).await?.screen(request).await });
+    Budgets { verbs, offered: &offered, screen: screen.ready(), on_change: on_change.clone() }.draw()
 }
 
 impl LevelForm<'_> {

@@ -17,7 +17,7 @@ use super::{
     state::Editor,
     words::kind_name,
 };
-use crate::platform::Route;
+use crate::platform::{Query, Route};
 
 /// The kinds of steps that can be made from a run.
 const KINDS: [&str; 8] = ["fix", "quiz", "predict", "reach", "turn", "do", "watch", "hunt"];
@@ -64,7 +64,7 @@ pub fn step_list(editor: &Editor) -> Html {
                 { for (0..count).map(row) }
             </ol>
             if count < STEPS_MAX && draft.game().is_some() {
-                <div class="row"><a class="btn" data-action="add-level" href={Route::Board(draft.protocol().to_owned()).href()}>{ t!("editor-add-level") }</a></div>
+                <div class="row"><a class="btn" data-action="add-level" href={Route::Board(draft.protocol().to_owned()).href() + &Query { make_level: true, ..Query::default() }.suffix()}>{ t!("editor-add-level") }</a></div>
             } else if count < STEPS_MAX {
                 <div class="row">
                     { editor.list(("add-step", t!("editor-add")), ("", t!("editor-choose")), kinds, add) }

@@ -6,7 +6,7 @@ use quorum_kernel::Text;
 use quorum_scene::i18n;
 use wasm_bindgen::{JsCast, JsValue};
 
-use crate::platform::{Answers, Worker};
+use super::worker::{Answers, Worker};
 
 /// The start script of the program for a protocol's board.
 pub fn script(protocol: &str) -> Result<String, Text> {
