@@ -911,8 +911,8 @@ print-on-node = { $verb ->
    *[crash] 让 { $node } 崩溃。
   }
 print-on-link = { $verb ->
-    [heal] 恢复{ $link }的链路。
-   *[cut] 切断{ $link }的链路。
+    [heal] 恢复 { $link } 的链路。
+   *[cut] 切断 { $link } 的链路。
   }
 print-cause = 让这件事发生：{ $event }
 

@@ -1,6 +1,6 @@
 //! An instructor writes a lesson in the page, without a text editor.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, browser_test};
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, browser_test};
 use serde_json::{Value, json};
 
 use crate::{

@@ -105,8 +105,8 @@ fn page_up_undoes_each_page_down() {
 
 #[browser_test(LAPTOP.still())]
 fn page_up_goes_back_from_the_last_page(page: &Page) {
-    page.go("lessons/fencing-tokens/?step=never-repeat&lecture");
-    page.see("[data-step=never-repeat] .seat");
+    page.go("lessons/raft-election/?edition=1&step=how-many-may-crash&lecture");
+    page.see("[data-step=how-many-may-crash] .seat");
     page.full_speed();
     let mut slides = vec![page.value(SLIDE, Value::Null)];
     while page.count("[data-main=leave]") == 0 {

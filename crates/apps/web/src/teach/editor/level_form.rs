@@ -31,7 +31,8 @@ pub fn level_fields(editor: &Editor, step: usize) -> Option<Html> {
     let (draft, lesson) = (editor.draft(), editor.draft().lesson()?);
     let (game, level) = (lesson.game()?, lesson.steps.get(step)?.level()?);
     let (run, path) = (BoardRun::of_level(&lesson, &level.id)?, format!("{}/verbs", draft.path(step)));
-    let on_change = editor.on(move |editor, verbs| editor.edit_step(step, |draft| draft.set(&path, json!(verbs))));
+    let on_change =
+        editor.on(move |editor, verbs: Verbs| editor.edit_step(step, |draft| draft.set(&path, json!(verbs))));
     let form = LevelForm { editor, game: &game, step, sheet: lesson.sheet_id().unwrap_or_default() };
     let blanks = Vec::from_iter(game.rules().iter().filter(|rule| rule.options.len() > 1));
     let sandbox = Route::Board(lesson.id.clone()).href()
