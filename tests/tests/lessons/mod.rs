@@ -2,6 +2,7 @@
 
 mod answer_keys;
 mod assigned;
+mod assignments;
 mod author;
 mod board_cache;
 mod board_cart;

@@ -30,6 +30,7 @@ fn buttons(game: &Game, screen: &Screen) -> Vec<Vec<Press>> {
         Task::Point { .. } => vec![frame.table.columns.iter().map(|column| Press::Point(column.node)).collect()],
         Task::Won { blocker, .. } => vec![blocker.iter().copied().map(Press::Point).collect(), undo],
         Task::Called { .. } => vec![vec![Press::Rewind(screen.moves().len())]],
+        Task::Rule { .. } => panic!("only an assignment has this task"),
         Task::Reason { options } => vec![choose(options.iter().map(|(id, _)| id).collect())],
         Task::Repair { options, .. } => vec![choose(options.iter().map(|(id, _)| id).collect())],
         Task::Write { .. } => match screen.saved.writing.stage {

@@ -8,7 +8,7 @@ use std::{
 
 use anyhow::{Context, Result, ensure};
 use quorum_kernel::{Program, Text};
-use quorum_lesson::{GRADING_MS_MAX, Grade, Lesson};
+use quorum_lesson::{GRADING_MS_MAX, Grade, Lesson, assignment::Order};
 use quorum_play::AnyProtocol;
 use quorum_programs::{Grader, PROGRAM_TIME, too_slow};
 use quorum_protocols::{IDS, jobs};
@@ -33,6 +33,10 @@ pub fn find(id: &str) -> Result<AnyProtocol> {
 
 pub fn check_json(lesson: &str) -> Vec<Text> {
     if runs_programs(lesson) { quorum_javascript::check_json(lesson) } else { quorum_dispatch::check_json(lesson) }
+}
+
+pub fn assign(order: &Order) -> Result<String, Text> {
+    if runs_programs(&order.json) { quorum_javascript::assign(order) } else { quorum_dispatch::assign(order) }
 }
 
 /// With a `grader`, hand-ins in other languages than JavaScript run on this machine. `deadline` replaces the usual limit.

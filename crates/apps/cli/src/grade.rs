@@ -14,7 +14,7 @@ use std::{
 use anyhow::{Context, Result, anyhow, bail};
 use quorum_files::{hand_ins::HandInFile, roster::ROSTER_BYTES_MAX};
 use quorum_kernel::Text;
-use quorum_lesson::{Lesson, prose::Prose};
+use quorum_lesson::{HandIn, Lesson, assignment::check_key, prose::Prose};
 use quorum_programs::{Grader, PROGRAM_TIME};
 use quorum_scene::{
     Gradebook, GradedFile, Import, Roster, Student, absent_students, edition_of, editions_of, i18n::say,
@@ -32,12 +32,16 @@ use earlier::{RESULT, RESULTS_FOLDER};
 /// The time between two lines of progress, if there's no terminal for a bar.
 const REPORT_EVERY: Duration = Duration::from_secs(5);
 
+/// Why a hand-in has no grade. On Gradescope, a student should read these rather than that another file is no hand-in.
+const TELLING_ERRORS: [&str; 4] = ["hand-in-other-student", "hand-in-other-id", "hand-in-no-id", "hand-in-needs-key"];
+
 #[derive(clap::Args)]
 pub struct Grade {
     /// The students' files: a folder with any subfolders, or the zip from Moodle or Canvas.
     folder: PathBuf,
-    /// The lesson's folder, file, ID or link [default: the lesson that most submissions are for].
-    #[arg(long)]
+    /// The assignment's key. For other work, the lesson's folder, file, ID or link [default: the lesson that most
+    /// submissions are for].
+    #[arg(long = "key", visible_alias = "lesson", value_name = "FILE")]
     lesson: Option<PathBuf>,
     /// The folder for grades.csv, and for import.csv, which Moodle and Canvas can read.
     #[arg(long, default_value = "grades")]
@@ -92,6 +96,9 @@ pub fn grade(
             if let Some(uploaders) = &uploaders { grade.and_then(|grade| uploaders.check(grade)) } else { grade };
         graded[edition].push(GradedFile { file, grade });
     }
+    if let Some(roster) = &roster {
+        roster.check_encoding(graded.iter().flatten()).map_err(|why| anyhow!("--roster: {}", say(&why)))?;
+    }
     if !gradescope {
         graded.iter_mut().for_each(|files| refuse_classmates_files(files, roster.as_ref()));
     }
@@ -103,8 +110,9 @@ pub fn grade(
     if !gradescope && graded.iter().flatten().all(|graded| graded.grade.is_err()) {
         books.iter().for_each(|book| book.students().iter().for_each(|student| print(book, student)));
         let (folder, id) = (folder.display(), &editions[0].0.id);
+        let flag = if editions[0].0.is_key() { "--key" } else { "--lesson" };
         bail!(
-            "{folder} has no submission for “{id}” that can be graded, so nothing was written. Check the folder and --lesson"
+            "{folder} has no submission for “{id}” that can be graded, so nothing was written. Check the folder and {flag}"
         );
     }
     let title = english.as_ref().map_or("", |prose| &prose.title);
@@ -117,6 +125,7 @@ pub fn grade(
         let (name, import) = (format!("import{edition}.csv"), book.import(roster.as_ref(), assignment));
         tables.push((out.join(&name), import.csv.clone()));
         if !gradescope {
+            book.caveat(roster.as_ref()).inspect(|caveat| println!("{}", say(caveat)));
             print_remarks(&name, &import);
         }
         imports.push(import);
@@ -128,9 +137,10 @@ pub fn grade(
     let results = if gradescope {
         let nothing = GradedFile { file: String::new(), grade: Err(Text::new("hand-in-none")) };
         let is_hand_in = |graded: &GradedFile| {
-            graded.grade.as_ref().is_err_and(|why| why.id == "hand-in-other-student" || why.id.starts_with("node-"))
+            let is_telling = |id: &str| id.starts_with("node-") || TELLING_ERRORS.contains(&id);
+            graded.grade.as_ref().is_err_and(|why| is_telling(&why.id))
         };
-        let best = files.max_by_key(|(_, graded)| (graded.hundredths(), graded.grade.is_ok(), is_hand_in(graded)));
+        let best = files.max_by_key(|(_, graded)| (graded.rank(), is_hand_in(graded)));
         let (book, graded) = best.unwrap_or((&books[0], &nothing));
         vec![(out.join(RESULT), book.gradescope(graded))]
     } else {
@@ -205,7 +215,10 @@ fn grade_all(
 fn editions(source: &LessonSource, hand_ins: &[HandInFile]) -> Result<Vec<(Lesson, String)>> {
     let read = |source: &LessonSource| -> Result<(Lesson, String)> {
         let json = source.bundle()?.json;
-        Ok((Lesson::parse(&json)?, json))
+        let lesson = Lesson::parse(&json)?;
+        crate::lesson::refuse_assigned(&lesson)?;
+        check_key(&lesson, &json).map_err(|why| anyhow!(say(&why)))?;
+        Ok((lesson, json))
     };
     let current = read(source)?;
     let mut editions = Vec::new();
@@ -249,6 +262,12 @@ fn find_lesson(hand_ins: &[HandInFile]) -> Result<LessonSource> {
         let first = hand_ins.iter().find_map(|(file, json)| Some(format!(". {file}: {}", say(json.as_ref().err()?))));
         format!("there’s no valid submission{}", first.unwrap_or_default().replace(char::is_control, " "))
     })?;
+    let mut all = hand_ins.iter().filter_map(|(_, json)| HandIn::parse(json.as_ref().ok()?).ok());
+    if let Some(hand_in) = all.find(|hand_in| hand_in.lesson == id && hand_in.receipt.is_some())
+        && LessonSource::with_id(&id).is_none()
+    {
+        bail!("{} Name it with --key", say(&hand_in.needs_key()));
+    }
     LessonSource::with_id(&id).with_context(|| {
         format!(
             "the submissions are for “{id}”, which isn’t built in or in ./lessons. Add --lesson with its folder, file or link"

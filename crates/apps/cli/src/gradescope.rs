@@ -7,20 +7,27 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, anyhow, ensure};
 use quorum_files::hand_ins::HandInFile;
 use quorum_javascript::External;
 use quorum_kernel::{Arg, Text};
-use quorum_lesson::{Grade, HandIn, Lesson, StepWork, edition_file, grader_copy, prose::without_comments};
+use quorum_lesson::{
+    Grade, HandIn, Lesson, StepWork, assignment::check_key, edition_file, grader_copy, plain_id,
+    prose::without_comments,
+};
 use quorum_programs::{Files, source_files};
-use quorum_scene::{is_other_script, is_same_person};
+use quorum_scene::{i18n::say, is_other_script, is_same_person};
 use serde::Deserialize;
 use serde_json::Value;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
 use crate::{
-    Outcome, lesson::check_attached, lesson_source::LessonSource, node::project::hand_in_of, output, progress, sources,
+    Outcome,
+    lesson::{check_attached, refuse_assigned},
+    lesson_source::LessonSource,
+    node::project::hand_in_of,
+    output, progress, sources,
 };
 
 const SETUP: &str = include_str!("gradescope/setup.sh");
@@ -30,7 +37,7 @@ const RUN: &str = include_str!("gradescope/run_autograder");
 
 #[derive(clap::Args)]
 pub struct Autograder {
-    /// The lesson's folder, file or ID.
+    /// The assignment's key, or else a lesson's folder, file or ID.
     lesson: PathBuf,
     /// The zip to write.
     #[arg(long, default_value = "autograder.zip")]
@@ -44,6 +51,8 @@ pub fn autograder(Autograder { lesson, out, program }: Autograder) -> Result<Out
     let source = LessonSource::find(&lesson)?;
     let bundle = source.bundle()?;
     let lesson = Lesson::parse(&bundle.json)?;
+    refuse_assigned(&lesson)?;
+    check_key(&lesson, &bundle.json).map_err(|why| anyhow!(say(&why)))?;
     check_attached(&Lesson::parse(&grader_copy(&bundle.json))?)?;
     let program = program.map_or_else(std::env::current_exe, Ok)?;
     let code = sources::bytes(&program, usize::MAX)?;
@@ -79,7 +88,7 @@ pub fn autograder(Autograder { lesson, out, program }: Autograder) -> Result<Out
         progress::during("Compressing", || zip.write_all(&content))?;
     }
     output::write(&out, zip.finish()?.get_ref())?;
-    let points = lesson.steps.iter().filter(|step| step.is_graded()).count();
+    let points = lesson.points();
     println!("Upload {} to a programming assignment, and set its autograder points to {points}.", out.display());
     Ok(Outcome::Good)
 }
@@ -98,9 +107,14 @@ pub fn uploaded_project(
     };
     let prefix = &top[..top.rfind('/').map_or(0, |slash| slash + 1)];
     let inside = files.iter().filter_map(|(path, code)| Some((path.strip_prefix(prefix)?.to_owned(), code.clone())));
-    let hand_in = hand_in_of(&lesson, uploaders.map_or("Student", |all| &all.users[0].name), Files::from_iter(inside));
+    let user = uploaders.map(|all| &all.users[0]);
+    let mut hand_in = hand_in_of(&lesson, user.map_or("Student", |user| &user.name), Files::from_iter(inside));
+    if lesson.is_key() {
+        hand_in.student = user.and_then(|user| user.ids().next()).unwrap_or_else(|| hand_in.name.clone());
+    }
     let is_same = |other: HandIn| {
-        let owner = Grade { name: other.name.clone(), student: other.student.clone(), ..Grade::default() };
+        let (name, student, handed_in_ms) = (other.name.clone(), other.student.clone(), lesson.is_key().then_some(0));
+        let owner = Grade { name, student, handed_in_ms, ..Grade::default() };
         let has_code =
             |(step, own): (&String, &StepWork)| other.steps.get(step).is_some_and(|it| code(it).eq(code(own)));
         (&other.lesson, other.edition) == (&hand_in.lesson, hand_in.edition)
@@ -133,6 +147,14 @@ struct User {
     sid: Value,
 }
 
+impl User {
+    /// The email address and the student ID.
+    fn ids(&self) -> impl Iterator<Item = String> {
+        let sid = self.sid.as_str().map(str::to_owned).or_else(|| self.sid.as_number().map(ToString::to_string));
+        self.email.clone().into_iter().chain(sid).filter(|id| !id.is_empty())
+    }
+}
+
 impl Uploaders {
     /// Reads the file that Gradescope puts next to the submission's folder. It's `None` in an instructor's own trial.
     pub fn beside(submission: &Path) -> Result<Option<Self>> {
@@ -147,12 +169,19 @@ impl Uploaders {
         Ok(Some(all).filter(|all| !all.users.is_empty()))
     }
 
-    /// Refuses a classmate's file. A student's seed depends on the name, but anybody can change the ID. So the ID only
-    /// counts if the names are in different scripts.
+    /// Refuses a classmate's file. In an assignment, a student's seed depends on the ID, so that has to be the uploader's.
+    /// Otherwise, it depends on the name, and the ID only counts if the names are in different scripts.
     pub fn check(&self, grade: Grade) -> Result<Grade, Text> {
-        let is_own = |User { name, email, sid }: &User| {
-            let sid = sid.as_str().map(str::to_owned).or_else(|| sid.as_number().map(ToString::to_string));
-            let has_id = email.iter().chain(&sid).any(|id| !id.is_empty() && id.eq_ignore_ascii_case(&grade.student));
+        if grade.handed_in_ms.is_some() {
+            let ids = || self.users.iter().flat_map(User::ids);
+            if ids().any(|id| plain_id(&id) == plain_id(&grade.student)) {
+                return Ok(grade);
+            }
+            return Err(Text::new("hand-in-other-id").with("id", grade.student).with("own", ids().collect::<Arg>()));
+        }
+        let is_own = |user: &User| {
+            let User { name, email, .. } = user;
+            let has_id = user.ids().any(|id| id.eq_ignore_ascii_case(&grade.student));
             is_same_person(&without_accents(name), &without_accents(&grade.name))
                 || email.as_ref().is_some_and(|email| email.eq_ignore_ascii_case(&grade.name))
                 || has_id && is_other_script(name, &grade.name)

@@ -54,11 +54,19 @@ pub fn pack(path: &Path, for_students: bool) -> Result<Outcome> {
 
 /// A lesson as a single file that can be opened again.
 pub fn packed(bundle: &Bundle) -> Result<String> {
-    check_attached(&Lesson::parse(&bundle.json)?)?;
+    let lesson = Lesson::parse(&bundle.json)?;
+    refuse_assigned(&lesson)?;
+    check_attached(&lesson)?;
     let file = bundle.single_file();
     // With the text inside, the file can be over the size limit.
     Lesson::parse(&file)?;
     Ok(file)
+}
+
+/// Fails for an assignment's file for students, whose positions a command would show or solve.
+pub fn refuse_assigned(lesson: &Lesson) -> Result<()> {
+    ensure!(!lesson.is_assigned(), "this is an assignment’s file for students. Name its key or the lesson instead");
+    Ok(())
 }
 
 /// Fails if a copy of a lab would lack some of its code.
@@ -151,6 +159,7 @@ pub fn stats(path: &Path, as_json: bool) -> Result<Outcome> {
     let json = LessonSource::find(path)?.bundle()?.json;
     let fault = |fault: LessonFault| anyhow!(say(&fault.in_text(&json).text()));
     let lesson = Lesson::parse(&json).map_err(|fault| anyhow!(say(&fault.text())))?;
+    refuse_assigned(&lesson)?;
     let jobs = quorum_protocols::jobs();
     // A level's par only means something once it's proved.
     let faults = lesson.is_game().then(|| progress::during("Checking the lesson", || jobs.check(&lesson)));
@@ -275,7 +284,9 @@ fn findings(path: &Path, lesson_index: Option<&LessonIndex>) -> Result<Findings>
     let source = LessonSource::find(path)?;
     let (bundle, path) = (source.bundle()?, source.path().unwrap_or(path));
     let mut problems = Vec::new();
-    if let Ok(Lesson { id, earlier_editions, .. }) = Lesson::parse_outline(&bundle.json) {
+    if let Ok(lesson) = Lesson::parse_outline(&bundle.json) {
+        refuse_assigned(&lesson)?;
+        let Lesson { id, earlier_editions, .. } = lesson;
         for (edition, steps) in (1..).zip(&earlier_editions).filter(|_| lesson_index.is_some()) {
             let earlier =
                 source.edition(&id, edition).and_then(|earlier| Lesson::parse(&earlier.bundle().ok()?.json).ok());

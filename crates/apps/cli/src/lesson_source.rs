@@ -2,10 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, anyhow};
-use quorum_kernel::Text;
+use anyhow::{Context, Result};
 use quorum_lesson::{Bundle, edition_file, edition_folder, is_id};
-use quorum_scene::i18n::say;
 
 use crate::sources;
 
@@ -27,8 +25,7 @@ impl LessonSource {
     /// Takes a path, an ID or a link. A lesson at that path comes first.
     pub fn find(name: &Path) -> Result<Self> {
         if let Some((_, rest)) = name.to_str().and_then(|link| link.split_once("#/open/")) {
-            let json = quorum_sim::link::unpack(rest.split(['/', '?']).next().unwrap_or_default().trim());
-            return json.map(Self::Link).map_err(|_| anyhow!(say(&Text::new("lesson-bad-link"))));
+            return sources::unpack(rest.split(['/', '?']).next().unwrap_or_default().trim()).map(Self::Link);
         }
         let has_json = || name.join("lesson.json").exists() || sources::misnamed_in(name, "lesson.json").is_some();
         let is_lesson = if name.is_dir() { has_json() } else { name.exists() };
@@ -49,7 +46,7 @@ impl LessonSource {
         if folder.join("lesson.json").is_file() { Some(Self::Path(folder)) } else { Self::built_in(id) }
     }
 
-    fn built_in(folder: &str) -> Option<Self> {
+    pub fn built_in(folder: &str) -> Option<Self> {
         BUILT_IN.iter().find(|(name, _)| *name == folder).map(|(_, files)| Self::BuiltIn(files))
     }
 

@@ -8,6 +8,7 @@
 mod printing;
 
 mod any_protocol;
+mod assign;
 mod board_run;
 mod consistency;
 mod contents;
@@ -178,7 +179,7 @@ enum Command {
     /// Test or attack a server that you wrote in JavaScript, Go, Python or Rust.
     #[command(subcommand)]
     Node(node::NodeCommand),
-    /// Create, check, pack and grade lessons.
+    /// Create, check, pack, assign and grade lessons.
     Lesson {
         #[command(subcommand)]
         command: LessonCommand,
@@ -253,9 +254,11 @@ enum LessonCommand {
         #[arg(long)]
         for_students: bool,
     },
+    /// Make an assignment from a lesson: a file for students, and your key for grading.
+    Assign(assign::Assign),
     /// Replay the runs that students handed in, and write their grades as CSV.
     Grade(grade::Grade),
-    /// Write a lesson's autograder for Gradescope.
+    /// Write an assignment's autograder for Gradescope.
     Autograder(gradescope::Autograder),
     /// Print the JSON Schema of lesson.json (also in lessons/lesson.schema.json).
     Schema,
@@ -344,6 +347,7 @@ fn execute(command: Command) -> anyhow::Result<Outcome> {
         }
         Command::Lesson { command: LessonCommand::Pack { path, for_students } } => lesson::pack(&path, for_students),
         Command::Lesson { command: LessonCommand::Stats { path, json } } => lesson::stats(&path, json),
+        Command::Lesson { command: LessonCommand::Assign(what) } => assign::assign(what),
         Command::Lesson { command: LessonCommand::Grade(what) } => grade::grade(what),
         Command::Lesson { command: LessonCommand::Autograder(what) } => gradescope::autograder(what),
         Command::Serve { port, contents, command } => site::serve(port, contents, command),

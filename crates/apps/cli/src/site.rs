@@ -25,7 +25,7 @@ pub struct Contents {
     /// Your own lessons: one lesson's folder or file, or a folder of those.
     #[arg(long)]
     lessons: Option<PathBuf>,
-    /// Leave out all solutions, for graded work.
+    /// Leave out all solutions and searches, for a supervised exam.
     #[arg(long)]
     class: bool,
     /// The built site [default: the folder `site` next to this program].
@@ -35,7 +35,6 @@ pub struct Contents {
 
 impl Contents {
     fn built(&self) -> Result<Site> {
-        let beside = || Ok::<_, std::io::Error>(std::env::current_exe()?.canonicalize()?.with_file_name("site"));
         let folder = self.site.clone().map_or_else(beside, Ok)?;
         ensure!(
             is_site(&folder),
@@ -54,6 +53,11 @@ impl Contents {
         site.stamp()?;
         Ok(site)
     }
+}
+
+/// Where an archive has the site.
+pub fn beside() -> std::io::Result<PathBuf> {
+    Ok(std::env::current_exe()?.canonicalize()?.with_file_name("site"))
 }
 
 fn is_site(folder: &Path) -> bool {
@@ -135,6 +139,6 @@ pub fn serve(port: u16, contents: Contents, command: Vec<OsString>) -> Result<Ou
     }
 }
 
-fn random() -> Result<u64> {
+pub fn random() -> Result<u64> {
     getrandom::u64().map_err(|why| anyhow!("this system has no random numbers: {why}"))
 }

@@ -7,7 +7,8 @@ use std::{
 };
 
 use anyhow::{Context, Result, anyhow, bail};
-use quorum_lesson::{Bundle, misnamed};
+use quorum_kernel::Text;
+use quorum_lesson::{Bundle, assignment::sealed_payload, misnamed};
 use quorum_scene::i18n::say;
 
 /// The maximum size of a text file, in bytes.
@@ -49,10 +50,17 @@ pub fn text(path: &Path) -> Result<String> {
         .map_err(|why| anyhow!("{}: {}", path.display(), say(&why)))
 }
 
-/// Reads a lesson's folder, or a lesson in a single file.
+/// The lesson in a link's payload.
+pub fn unpack(payload: &str) -> Result<String> {
+    quorum_sim::link::unpack(payload).map_err(|_| anyhow!(say(&Text::new("lesson-bad-link"))))
+}
+
+/// Reads a lesson's folder, a lesson in a single file, or one of an assignment's files.
 pub fn bundle(path: &Path) -> Result<Bundle> {
     if !path.is_dir() {
-        return Ok(Bundle::new(text(path)?));
+        let file = text(path)?;
+        let json = sealed_payload(&file).map_or(Ok(file), |payload| unpack(&payload));
+        return json.map(Bundle::new).with_context(|| path.display().to_string());
     }
     if !path.join("lesson.json").exists() {
         let why = misnamed_in(path, "lesson.json");

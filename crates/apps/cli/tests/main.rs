@@ -1,5 +1,6 @@
 //! Tests the command line from the outside. They're one program, because each program costs a link.
 
+mod assignments;
 mod board_runs;
 mod built_in_lessons;
 mod class;

@@ -9,7 +9,7 @@ pub use listings::{FOR_PROGRAMS, check_texts, english, protocol, protocols};
 
 use quorum_checker::search_job::{BadSearchJob, RunningSearch, SearchJob};
 use quorum_kernel::Text;
-use quorum_lesson::{CapturedStep, Grade, Lesson, LessonFault, PuzzleReport, author};
+use quorum_lesson::{CapturedStep, Grade, Lesson, LessonFault, PuzzleReport, assignment::Order, author};
 use quorum_protocols::jobs;
 
 /// See [`Searcher::begin`](quorum_checker::Searcher::begin).
@@ -40,6 +40,11 @@ pub fn check_json(json: &str) -> Vec<Text> {
 /// See [`Jobs::solve`](quorum_jobs::Jobs::solve).
 pub fn solve(json: &str) -> Vec<PuzzleReport> {
     jobs().solve(json)
+}
+
+/// See [`Jobs::assign`](quorum_jobs::Jobs::assign).
+pub fn assign(order: &Order) -> Result<String, Text> {
+    jobs().assign(order)
 }
 
 /// See [`Jobs::grade`](quorum_jobs::Jobs::grade).

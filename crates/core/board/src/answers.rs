@@ -31,6 +31,23 @@ impl Game {
         Ok(!level.can_be_won(&*self.arena(board, index)?) && gremlin.what_if_rule(level, index, option)?.is_ok())
     }
 
+    /// Attacks the rule that a student has handed in for a level's repair: an option's ID, or a table in words. Returns
+    /// `None` if the repair doesn't offer it.
+    ///
+    /// # Errors
+    /// If the gremlin's positions can't be set up.
+    pub fn rule_holds(&self, board: AnyBoard, index: usize, rule: &str) -> Result<Option<bool>, Fault> {
+        let Some(repair) = self.steps[index].level().and_then(|level| level.repair.as_ref()) else { return Ok(None) };
+        let Some(table) = &repair.table else {
+            // The check has proved that each wrong option falls.
+            return Ok(repair.options().iter().any(|id| *id == rule).then(|| repair.right == rule));
+        };
+        let Some(cases) = table.read(rule) else { return Ok(None) };
+        let options = self.with_option(self.options_at(index), &repair.option_for(&cases));
+        let (report, _) = Gremlin { board, game: self, attacks: &BTreeMap::new() }.attack_table(index, &options)?;
+        Ok(Some(matches!(report.verdict, Verdict::Holds(_))))
+    }
+
     /// Whether this server stops the learner in a level that can't be won.
     ///
     /// # Errors

@@ -1,5 +1,6 @@
 //! A learner's way through a game: what each press does, and what the screen shows then.
 
+mod assigned;
 mod blame;
 mod demonstration;
 pub(crate) mod gremlin;
@@ -14,6 +15,7 @@ use litemap::LiteMap;
 use quorum_kernel::{NodeId, Text};
 use serde::{Deserialize, Serialize};
 
+pub use self::assigned::Assigned;
 use self::gremlin::{Gremlin, Run};
 use crate::{
     AnyBoard, Appraisal, Arena, Attempt, Order, Solution,
@@ -43,12 +45,15 @@ pub struct Opening {
     pub first_answers: Vec<(String, bool)>,
     /// Whether it's graded work, in which the checker makes no moves, and doesn't judge a call.
     pub is_graded: bool,
+    /// The terms of an assignment, which is graded too.
+    pub assigned: Option<Assigned>,
 }
 
 impl Opening {
     /// A game that isn't graded, and that has no work but `saved`.
     pub fn new(game: Game, saved: Saved) -> Self {
-        Self { game, saved, others: Vec::new(), attacks: BTreeMap::new(), first_answers: Vec::new(), is_graded: false }
+        let (others, attacks, first_answers) = Default::default();
+        Self { game, saved, others, attacks, first_answers, is_graded: false, assigned: None }
     }
 }
 
@@ -96,6 +101,7 @@ pub struct Session {
     attacks: BTreeMap<String, Vec<String>>,
     first_answers: LiteMap<String, bool>,
     is_graded: bool,
+    assigned: Option<Assigned>,
     open: OpenStep,
     /// The work in the steps that aren't open.
     others: Rc<Vec<Saved>>,
@@ -162,14 +168,15 @@ impl Session {
     /// # Errors
     /// Returns the index of a step that can't be set up, and why.
     pub fn open(board: AnyBoard, opening: Opening) -> Result<Self, (usize, Fault)> {
-        let Opening { game, saved, others, attacks, first_answers, is_graded } = opening;
+        let Opening { game, saved, others, attacks, first_answers, is_graded, assigned } = opening;
         for index in 0..game.steps.len() {
             game.arena(board, index).map_err(|fault| (index, fault))?;
         }
         let index = game.steps.iter().position(|step| step.id() == saved.step).unwrap_or(0);
         let open = OpenStep::new(board, &game, index).map_err(|fault| (index, fault))?;
-        let (others, past) = (Rc::new(others), Vec::new());
-        let mut session = Self { board, game, attacks, first_answers: LiteMap::new(), is_graded, open, others, past };
+        let (others, past, is_graded) = (Rc::new(others), Vec::new(), is_graded || assigned.is_some());
+        let mut session =
+            Self { board, game, attacks, first_answers: LiteMap::new(), is_graded, assigned, open, others, past };
         for (id, is_right) in first_answers {
             session.first_answers.insert(id, is_right);
         }
@@ -235,6 +242,8 @@ impl Session {
         match press {
             Press::Open(index) if index < self.game.steps.len() => self.switch_to(index),
             Press::Demonstrate if self.is_graded => {}
+            Press::Hint if self.assigned.is_some_and(|terms| !terms.has_hints) => {}
+            Press::Decide { .. } | Press::Choose(_) if self.is_asked_for_rule() => drop(self.answer_rule(&press)),
             Press::Move(_)
             | Press::Rewind(_)
             | Press::Hint
@@ -331,13 +340,14 @@ impl Session {
     }
 
     fn rewind(&mut self, count: usize) {
-        let Saved { mut moves, is_helped, order, writing, .. } = self.open.saved.clone();
+        let Saved { mut moves, is_helped, order, writing, tables, .. } = self.open.saved.clone();
         moves.truncate(count);
         self.open_step(self.open.index);
         self.open.saved.is_helped = is_helped && count > 0;
         self.open.saved.moves = moves;
         self.open.saved.order = order;
         self.open.saved.writing.failures = writing.failures;
+        self.keep_rule(&tables);
     }
 
     fn hint(&mut self) {

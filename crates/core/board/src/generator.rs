@@ -5,7 +5,7 @@ use core::ops::RangeInclusive;
 use quorum_kernel::{CompactSort, digest};
 
 use crate::{
-    AnyBoard, Arena, Difficulty, MOVES_MAX, Order, Solution, Stats,
+    AnyBoard, Arena, Difficulty, Order, Solution,
     arena::Setup,
     format::{Challenge, Fault, Game, Generator, Level, LevelVariation},
     frame::Frame,
@@ -14,13 +14,13 @@ use crate::{
 /// The most positions in one search for homework.
 const HOMEWORK_STATES_MAX: usize = 2_500;
 /// A level with fewer positions is only impossible because there's nothing to do.
-const STATES_MIN: usize = 20;
+pub const STATES_MIN: usize = 20;
 /// More letters don't fit on a phone.
-const LETTERS_MAX: usize = 6;
+pub const LETTERS_MAX: usize = 6;
 /// How many reasons a level offers.
 const REASONS: usize = 4;
 /// One in this many positions can't be won.
-const IMPOSSIBLE_EVERY: u64 = 4;
+pub const IMPOSSIBLE_EVERY: u64 = 4;
 /// How many positions are tried for one practice level.
 const PRACTICE_TRIES: u64 = 600;
 /// How many of those are for one that can't be won, if that's wanted. Each can take a search per option.
@@ -35,7 +35,7 @@ impl Game {
         let has_generator = |index: &usize| self.steps[*index].level().is_some_and(|level| level.generator.is_some());
         let indexes: Vec<_> = (0..self.steps.len()).filter(has_generator).collect();
         let wants_impossible = digest(&seed).is_multiple_of(IMPOSSIBLE_EVERY);
-        let positions = |index| Positions { states_max: difficulty.states_max(), ..Positions::new(self, board, index) };
+        let positions = |index| Positions::new(self, board, index).searching(difficulty.states_max());
         if difficulty == Difficulty::Review {
             let index = *indexes.first()?;
             return Some((index, self.steps[index].level()?.with(positions(index).review(seed, !wants_impossible)?)));
@@ -47,36 +47,10 @@ impl Game {
             Some((index, positions.level.with(positions.find(seed, &difficulty.pars(), is_winnable)?)))
         })
     }
-
-    /// Up to `count` different positions for a level, of which none can be guessed: each takes at least four moves, and
-    /// neither random play nor pressing everything in order wins it. A quarter can't be won, if that many are found.
-    pub fn homework(&self, board: AnyBoard, index: usize, count: usize, tries: u64) -> Vec<LevelVariation> {
-        let Some(level) = self.steps[index].level() else { return Vec::new() };
-        let positions = Positions::new(self, board, index);
-        let (mut found, mut seen) = (Vec::new(), Vec::new());
-        for (is_winnable, limit) in [(false, count / IMPOSSIBLE_EVERY as usize), (true, count)] {
-            for turn in 0..tries {
-                if found.len() >= limit {
-                    break;
-                }
-                let Some(new) = positions.find(digest(&(&level.id, turn)), &(4..=MOVES_MAX), is_winnable) else {
-                    continue;
-                };
-                let Ok(arena) = positions.open(&new.start, &new.rules) else { continue };
-                let look = (new.rules.clone(), looks(&*arena));
-                if !seen.contains(&look) {
-                    seen.push(look);
-                    found.extend((!is_winnable || !is_guessable(&*arena)).then_some(new));
-                }
-            }
-        }
-        // The first one becomes the level's own position, which a lecture shows.
-        found.reverse();
-        found
-    }
 }
 
-fn pick<T>(items: &[T], seed: u64) -> Option<&T> {
+/// The item that a seed picks.
+pub fn pick<T>(items: &[T], seed: u64) -> Option<&T> {
     items.get(digest(&seed).checked_rem(items.len() as u64)? as usize)
 }
 
@@ -84,7 +58,8 @@ fn last_frame(arena: &dyn Arena, moves: &[String]) -> Option<Frame> {
     arena.frames(moves)?.pop()
 }
 
-fn possible_moves(arena: &dyn Arena, moves: &[String]) -> Vec<String> {
+/// The labels of the moves that can follow these.
+pub fn possible_moves(arena: &dyn Arena, moves: &[String]) -> Vec<String> {
     let offers = last_frame(arena, moves).into_iter().flat_map(|frame| frame.moves);
     offers.filter(|offer| offer.is_possible).map(|offer| offer.label).collect()
 }
@@ -94,29 +69,24 @@ fn requester(label: &str) -> Option<&str> {
     label.strip_prefix("request ")?.split(' ').next()
 }
 
+/// Up to `count` moves, each drawn from the possible ones.
+pub fn random_moves(arena: &dyn Arena, seed: u64, count: u64) -> Vec<String> {
+    let mut moves = Vec::<String>::new();
+    for turn in 0..count {
+        let mut offered = possible_moves(arena, &moves);
+        offered
+            .retain(|label| requester(label).is_none_or(|who| moves.iter().all(|made| requester(made) != Some(who))));
+        moves.extend(pick(&offered, digest(&(seed, turn))).cloned());
+    }
+    moves
+}
+
 /// What a learner sees of a position. The letters' names only say how many came before them.
-fn looks(arena: &dyn Arena) -> Option<Frame> {
+pub fn looks(arena: &dyn Arena) -> Option<Frame> {
     let mut frame = last_frame(arena, &[])?;
     frame.moves.clear();
     frame.letters.iter_mut().for_each(|letter| letter.name.clear());
     Some(frame)
-}
-
-/// Whether random play wins 2% of its games, or always pressing the first, the last or the next button wins.
-fn is_guessable(arena: &dyn Arena) -> bool {
-    let orders: [fn(usize, usize) -> usize; 3] = [|_, _| 0, |_, count| count - 1, |turn, count| turn % count];
-    let wins = |order: fn(usize, usize) -> usize| {
-        let mut moves = Vec::new();
-        while moves.len() < MOVES_MAX {
-            let mut offered = possible_moves(arena, &moves);
-            if offered.is_empty() {
-                break;
-            }
-            moves.push(offered.swap_remove(order(moves.len(), offered.len())));
-        }
-        arena.attempt(&moves).is_won
-    };
-    50 * arena.random_wins(Stats::RANDOM_GAMES) >= Stats::RANDOM_GAMES || orders.into_iter().any(wins)
 }
 
 /// The positions of one level.
@@ -136,20 +106,37 @@ impl<'a> Positions<'a> {
         Self { game, board, level, options: game.earned_options(index), states_max: HOMEWORK_STATES_MAX }
     }
 
+    /// The same with another limit on the positions in one search.
+    #[must_use]
+    pub fn searching(self, states_max: usize) -> Self {
+        Self { states_max, ..self }
+    }
+
     fn arena(&self, challenge: &Challenge, rules: &[String]) -> Result<Box<dyn Arena>, Fault> {
         let options = rules.iter().fold(self.options.clone(), |options, id| self.game.with_option(options, id));
         let setup = Setup::new(self.game.choice(&challenge.cluster, &options), challenge);
         (self.board.open)(&Setup { misses: &self.level.misses, states_max: self.states_max, ..setup })
     }
 
-    fn open(&self, start: &[String], rules: &[String]) -> Result<Box<dyn Arena>, Fault> {
+    /// The level with another start and other rules.
+    ///
+    /// # Errors
+    /// If it can't be set up.
+    pub fn open(&self, start: &[String], rules: &[String]) -> Result<Box<dyn Arena>, Fault> {
         self.arena(&Challenge { start: start.to_vec(), ..self.level.challenge() }, rules)
     }
 
     /// The arena of the random moves.
-    pub fn walk(&self, generator: &Generator, rules: &[String]) -> Result<Box<dyn Arena>, Fault> {
+    pub(crate) fn walk(&self, generator: &Generator, rules: &[String]) -> Result<Box<dyn Arena>, Fault> {
         let Generator { start, verbs, .. } = generator.clone();
         self.arena(&Challenge { start, verbs, goal: Vec::new(), ..self.level.challenge() }, rules)
+    }
+
+    /// The generator's moves, with random ones between them.
+    pub fn random_start(&self, generator: &Generator, seed: u64, rules: &[String]) -> Option<Vec<String>> {
+        let count = digest(&(seed, "length")) % (u64::from(generator.moves) + 1);
+        let moves = random_moves(&*self.walk(generator, rules).ok()?, seed, count);
+        Some([&generator.start[..], &moves, &generator.then].concat())
     }
 
     /// Makes random moves. Returns where they lead and how that looks, unless it's crowded, already broken, or `known`.
@@ -157,15 +144,7 @@ impl<'a> Positions<'a> {
     fn draw(&self, seed: u64, own_rules: &[String], known: Option<&Frame>) -> Option<(LevelVariation, Frame)> {
         let generator = self.level.generator.as_ref()?;
         let rules = [own_rules, core::slice::from_ref(pick(&generator.bugs, digest(&(seed, "bug")))?)].concat();
-        let (walk, mut moves) = (self.walk(generator, &rules).ok()?, Vec::<String>::new());
-        for turn in 0..digest(&(seed, "length")) % (u64::from(generator.moves) + 1) {
-            let mut offered = possible_moves(&*walk, &moves);
-            offered.retain(|label| {
-                requester(label).is_none_or(|who| moves.iter().all(|made| requester(made) != Some(who)))
-            });
-            moves.extend(pick(&offered, digest(&(seed, turn))).cloned());
-        }
-        let start = [&generator.start[..], &moves, &generator.then].concat();
+        let start = self.random_start(generator, seed, &rules)?;
         let arena = self.open(&start, &rules).ok()?;
         let letters_max = known.map_or(LETTERS_MAX, |known| known.letters.len().max(LETTERS_MAX));
         let look = looks(&*arena).filter(|it| it.letters.len() <= letters_max && it.table.alarm.is_none())?;
@@ -208,7 +187,7 @@ impl<'a> Positions<'a> {
     }
 
     /// Other wrong options under which the position looks the same. If it can't be won, exactly one of them changes that.
-    fn reasons(
+    pub fn reasons(
         &self,
         position: &LevelVariation,
         look: &Frame,

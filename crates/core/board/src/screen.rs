@@ -252,6 +252,15 @@ pub enum Task {
         /// The ID of their reason, if the level has any.
         reason: Option<String>,
     },
+    /// A level of an assignment is won. Fill in a blank or a table, which only the grader attacks.
+    Rule {
+        /// The rule's ID.
+        rule: String,
+        /// The IDs of the options. A table has none.
+        options: Vec<String>,
+        /// The chosen option's ID, or the whole table [in words](crate::format::RuleTable::spell).
+        answer: Option<String>,
+    },
 }
 
 /// What the checker says about a position.

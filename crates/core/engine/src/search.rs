@@ -84,6 +84,7 @@ fn run_tool(jobs: &Jobs, request: &ToolRequest) {
     match request {
         ToolRequest::Check(lesson) => send(&Ok::<_, Text>(check_json(lesson, |lesson| jobs.check_own_part(lesson)))),
         ToolRequest::Solve(lesson) => send(&Ok::<_, Text>(jobs.solve(lesson))),
+        ToolRequest::Assign(order) => send(&jobs.assign(order)),
         ToolRequest::Grade { lesson, hand_in } => send(&jobs.grade(lesson, hand_in)),
         ToolRequest::Capture(recording) => send(&jobs.capture(recording)),
         ToolRequest::Author(request) => send(&jobs.author(request)),

@@ -160,6 +160,8 @@ fn hand_ins_in(path: &str, bytes: &[u8]) -> Vec<Result<String, Text>> {
 fn other_json(json: &str) -> Text {
     match () {
         () if json.contains("\"acts\"") && json.contains("\"engine\"") => text!("hand-in-is-run"),
+        () if json.contains("\"sealed\"") => text!("hand-in-is-lesson"),
+        () if json.contains("\"scenario\"") && json.contains("\"published\"") => text!("hand-in-is-key"),
         () if json.contains("\"scenario\"") => text!("hand-in-is-lesson"),
         () => text!("hand-in-no-link-found"),
     }

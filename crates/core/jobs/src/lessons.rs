@@ -1,7 +1,7 @@
 //! Checks, solves and grades lessons, and makes steps from runs.
 
 use quorum_kernel::Text;
-use quorum_lesson::{CapturedStep, Grade, HandIn, Lesson, LessonFault, PuzzleReport, author};
+use quorum_lesson::{CapturedStep, Grade, HandIn, Lesson, LessonFault, PuzzleReport, assignment::Order, author};
 use quorum_sim::{BadRecording, Recording};
 
 use crate::jobs::{Entry, Jobs};
@@ -40,6 +40,16 @@ impl Jobs {
     /// If it can't be played.
     pub fn stats(&self, lesson: &Lesson) -> Result<quorum_board::Stats, LessonFault> {
         quorum_play::stats(&self.entry_of(lesson)?.protocol, lesson)
+    }
+
+    /// Makes an assignment, and returns its key.
+    ///
+    /// # Errors
+    /// If the lesson can't be assigned.
+    pub fn assign(&self, order: &Order) -> Result<String, Text> {
+        let making = order.begin()?;
+        let entry = self.entry_of(&making.lesson).map_err(LessonFault::into_problem)?;
+        quorum_play::assign(&entry.protocol, entry.begin, making)
     }
 
     /// Grades a student's file with the instructor's `lesson.json`.

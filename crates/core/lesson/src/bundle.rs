@@ -93,11 +93,6 @@ pub fn grader_copy(json: &str) -> String {
     })
 }
 
-/// A `lesson.json` in which students get hints.
-pub fn with_hints(json: &str) -> String {
-    edit(json, |lesson| lesson["allow-hints"] = true.into())
-}
-
 /// Removes the solutions from a `lesson.json`, the searches that would find them, whether its levels can be won, and the
 /// comments in its text.
 pub fn student_copy(json: &str) -> String {
@@ -165,9 +160,10 @@ fn remove_fixes(original: &Lesson, copy: &mut Value) {
 }
 
 /// Changes a `lesson.json`. An invalid one becomes empty, so that it can't give its solutions away.
-fn edit(json: &str, change: impl FnOnce(&mut Value)) -> String {
+pub(crate) fn edit(json: &str, change: impl FnOnce(&mut Value)) -> String {
     let lesson = serde_json::from_str(&strict_json(json)).ok().filter(Value::is_object);
     let Some(mut lesson) = lesson.filter(|_| Lesson::parse_outline(json).is_ok()) else { return String::new() };
     change(&mut lesson);
-    format!("{lesson:#}\n")
+    // Nobody edits an assignment, and with indentation, its positions could be over the size limit.
+    if lesson.get("assignment").is_some() { format!("{lesson}\n") } else { format!("{lesson:#}\n") }
 }

@@ -2,6 +2,7 @@
 //!
 //! The page also sends these types to an engine, as postcard. Only that uses `Serialize`, which can't write a `lesson.json`.
 
+mod assignment;
 mod board;
 mod board_words;
 mod budget;
@@ -27,6 +28,7 @@ use serde_json::Value;
 
 use crate::prose::ExpectedSection;
 
+pub use assignment::Assignment;
 pub use comparison::Comparison;
 pub use parts::{Cluster, Hint, Move, Statement};
 pub use puzzle::{Button, FixChoice, Incident, PICTURES, ProgressCheck, Puzzle, Stake, StakeStyle};
@@ -121,6 +123,8 @@ pub struct Lesson {
     /// Whether students get hints although the lesson is assigned. Their hand-ins say where they took one.
     #[serde(default)]
     pub allow_hints: bool,
+    /// Only in the two files that *Assign* makes. Don't write it yourself.
+    pub assignment: Option<Assignment>,
 }
 
 /// Something wrong with a lesson, where it is, and how to fix it.
@@ -204,7 +208,7 @@ impl Lesson {
     pub fn check_step_shape(&self, index: usize) -> Result<(), LessonFault> {
         let (step, place) = (&self.steps[index], self.place_of(index));
         if let Some(step) = step.on_board() {
-            return board::check_shape(step, &place);
+            return board::check_shape(step, &place, self.is_assigned());
         }
         step.check_shape(&place).and_then(|()| step.check_game_shape(&place))?;
         step.check_variations(&place)
@@ -273,7 +277,7 @@ impl Lesson {
 
     /// Whether students get their own seeds, variations or bugs for some steps.
     pub fn has_student_seeds(&self) -> bool {
-        self.has_variations() || self.steps.iter().any(|step| step.frame.any_seed || step.repair().is_some())
+        self.steps.iter().any(Step::is_personal)
     }
 
     /// Chooses each step's variation with this seed, and uses it in the steps that work with any seed.
@@ -294,6 +298,10 @@ impl Lesson {
             let mut words = ExpectedSection { members: Some(Members { servers, clients }), ..step.words() };
             for stake in self.stakes_of(index) {
                 words.names.extend(stake.cases.iter().map(|case| &case.id).chain([&stake.id]).cloned());
+            }
+            if self.is_assigned() && !self.allow_hints {
+                words.hints.clear();
+                words.misses.retain(|_| step.on_board().is_none());
             }
             words
         };

@@ -3,6 +3,8 @@
 use quorum_kernel::Text;
 use serde::{Deserialize, Serialize};
 
+use crate::Lesson;
+
 /// How long the grader waits for one student's code, in milliseconds.
 pub const GRADING_MS_MAX: u32 = 120_000;
 
@@ -11,7 +13,7 @@ pub const GRADING_MS_MAX: u32 = 120_000;
 pub struct Grade {
     /// The name that the student entered.
     pub name: String,
-    /// A result for each of the lesson's steps.
+    /// A result for each of the lesson's steps, and then for each of its [graded rules](Lesson::graded_rules).
     pub steps: Vec<StepGrade>,
     /// The IDs of the steps in which the student opened the hint.
     pub hints: Vec<String>,
@@ -33,6 +35,9 @@ pub struct Grade {
     /// Tests that the code didn't have to pass, because they're newer than the hand-in.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub newer_tests: Vec<String>,
+    /// In an assignment: when the file was handed in. The last one counts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub handed_in_ms: Option<u64>,
 }
 
 /// The result of one step.
@@ -80,6 +85,15 @@ impl StepGrade {
 }
 
 impl Grade {
+    /// Counts each solved step that earns no point as done.
+    pub fn keep_points_of(&mut self, lesson: &Lesson) {
+        for (index, result) in self.steps.iter_mut().enumerate().take(lesson.steps.len()) {
+            if *result == StepGrade::Solved && !lesson.earns_point(index) {
+                *result = StepGrade::Done;
+            }
+        }
+    }
+
     /// The number of steps with this result.
     pub fn count(&self, result: &StepGrade) -> usize {
         self.steps.iter().filter(|step| *step == result).count()

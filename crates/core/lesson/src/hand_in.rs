@@ -6,7 +6,10 @@ use quorum_kernel::{CompactSort, Text};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::format::{Lesson, LessonFault, STUDENT_SEEDS, is_id, unreadable};
+use crate::{
+    format::{Lesson, LessonFault, STEPS_MAX, STUDENT_SEEDS, is_id, unreadable},
+    prose::Prose,
+};
 
 /// A hand-in is graded by the rules of its format. Since 2, the seed ignores how a name is written. 2 and 3 add tests to the labs.
 const FORMAT: u32 = 3;
@@ -31,8 +34,38 @@ pub struct HandIn {
     /// The student ID or email address that they entered, if any.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub student: String,
+    /// What a page without the key shows, if the work is for an assignment.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub receipt: Option<Receipt>,
     /// The work in each step, by the step's ID.
     pub steps: BTreeMap<String, StepWork>,
+}
+
+/// Says which assignment was handed in, and when.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "kebab-case")]
+pub struct Receipt {
+    /// The assignment's title.
+    pub title: String,
+    /// The ID and the title of each step, in order.
+    pub steps: Vec<(String, String)>,
+    /// The student's clock, in milliseconds since 1970. It only decides which one of their files counts.
+    pub at_ms: u64,
+}
+
+impl Receipt {
+    /// The receipt for an assignment that's handed in at this time.
+    pub fn new(lesson: &Lesson, prose: &Prose, at_ms: u64) -> Self {
+        let title = |id: &str| prose.section(id).map_or(id, |section| &section.title).to_owned();
+        let steps = lesson.steps.iter().map(|step| (step.id().to_owned(), title(step.id()))).collect();
+        Self { title: prose.title.clone(), steps, at_ms }
+    }
+
+    /// The same with text that's safe to show.
+    fn cleaned(self) -> Self {
+        let steps = self.steps.into_iter().take(STEPS_MAX).map(|(id, title)| (id, clean_name(&title))).collect();
+        Self { title: clean_name(&self.title), steps, ..self }
+    }
 }
 
 fn first_edition() -> usize {
@@ -64,6 +97,9 @@ pub struct StepWork {
     /// affects its own step.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub run: Option<Value>,
+    /// The rule for a level's repair in an assignment: an option's ID, or a table's choices.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rule: Option<String>,
     /// The latest code that passed the step's tests, or else the latest code.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
@@ -116,6 +152,7 @@ impl HandIn {
             edition: first_edition(),
             name: String::new(),
             student: String::new(),
+            receipt: None,
             steps: BTreeMap::new(),
         }
     }
@@ -137,22 +174,37 @@ impl HandIn {
         if !answers.chain(hand_in.steps.keys()).chain([&hand_in.lesson]).all(|id| is_id(id)) {
             return Err(Text::new("hand-in-bad-id"));
         }
-        Ok(Self { name: clean_name(&hand_in.name), student: clean_name(&hand_in.student), ..hand_in })
+        let (name, student) = (clean_name(&hand_in.name), clean_name(&hand_in.student));
+        Ok(Self { name, student, receipt: hand_in.receipt.map(Receipt::cleaned), ..hand_in })
     }
 
     /// Reads a `lesson.json`, and a hand-in for that lesson.
     ///
     /// # Errors
-    /// If either can't be read, or if the hand-in is for another lesson or edition.
+    /// If either can't be read, or if the hand-in is for another lesson or edition. An assignment also needs its key, and
+    /// the student's ID.
     pub fn parse_for(lesson: &str, json: &str) -> Result<(Lesson, Self), Text> {
         let (lesson, hand_in) = (Lesson::parse(lesson).map_err(LessonFault::into_problem)?, Self::parse(json)?);
+        if lesson.is_assigned() || hand_in.lesson != lesson.id && hand_in.receipt.is_some() {
+            return Err(hand_in.needs_key());
+        }
         if hand_in.lesson != lesson.id {
             return Err(Text::new("hand-in-other-lesson").with("lesson", hand_in.lesson));
         }
         if hand_in.edition != lesson.edition() {
             return Err(Text::new("hand-in-other-edition").with("edition", hand_in.edition));
         }
+        if lesson.is_key() && plain_id(&hand_in.student).is_empty() {
+            return Err(Text::new("hand-in-no-id"));
+        }
         Ok((lesson, hand_in))
+    }
+
+    /// Says which key grades this hand-in.
+    pub fn needs_key(&self) -> Text {
+        let title = self.receipt.as_ref().map_or(&self.lesson, |receipt| &receipt.title);
+        let file = crate::assignment::key_file(&self.lesson);
+        Text::new("hand-in-needs-key").with("title", title.as_str()).with("file", file)
     }
 
     /// Whether a file is meant as a hand-in, even if it's damaged.
@@ -176,6 +228,7 @@ impl HandIn {
     /// only replaced by another one, unless the task has changed.
     pub fn add(&mut self, step: &str, new: StepWork) {
         let work = self.steps.entry(step.to_owned()).or_default();
+        work.rule = new.rule.clone().or(work.rule.take());
         let is_call = new.first_answer.is_some() && work.moves().is_none();
         if work.right.is_none() && (new.right.is_some() || is_call || new.moves().is_some()) {
             (work.first_answer, work.right) = (new.first_answer, new.right);
@@ -207,9 +260,12 @@ impl HandIn {
         self.long_seed() % STUDENT_SEEDS
     }
 
-    /// The student's seed in a lesson. A problem set can use any seed, because the check plays each of its variations.
+    /// The student's seed in a lesson. In an assignment, it follows from their ID instead. A problem set can use any seed,
+    /// because the check plays each of its variations.
     pub fn seed_in(&self, lesson: &Lesson) -> u64 {
-        if lesson.has_variations() { self.long_seed() } else { self.seed() }
+        let by_id = lesson.assignment.as_ref().map(|_| fnv1a(&format!("{}{}", plain_id(&self.student), lesson.id)));
+        let seed = by_id.map_or_else(|| self.long_seed(), u64::from);
+        if lesson.has_variations() { seed } else { seed % STUDENT_SEEDS }
     }
 
     fn long_seed(&self) -> u64 {
@@ -238,4 +294,9 @@ fn fnv1a(text: &str) -> u32 {
 /// Shortens a name, and removes characters that could control a terminal.
 pub fn clean_name(name: &str) -> String {
     name.chars().filter(|c| !c.is_control()).take(NAME_MAX).collect::<String>().trim().to_owned()
+}
+
+/// A student ID without case, and without the leading zeros that spreadsheets drop.
+pub fn plain_id(id: &str) -> String {
+    id.trim_start_matches('0').to_lowercase()
 }

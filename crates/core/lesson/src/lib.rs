@@ -1,5 +1,6 @@
 //! Lessons as data: their files, their text, hand-ins, grades and progress. `quorum-play` plays them.
 
+pub mod assignment;
 pub mod author;
 mod board_run;
 mod bundle;
@@ -25,18 +26,18 @@ mod unit_map;
 pub mod views;
 
 pub use board_run::{BoardRun, PreparedRun, Question};
-pub use bundle::{Bundle, grader_copy, misnamed, student_copy, with_hints};
+pub use bundle::{Bundle, grader_copy, misnamed, student_copy};
 pub use controls::CLOCK_BACK_MS;
 pub use curriculum::{Curriculum, INDEX_BYTES_MAX, Requires, Track, Unit};
 pub use format::{
-    ArgumentStep, BYTES_MAX, BudgetItem, Button, Cluster, Comparison, CostedRun, FORMAT, FixChoice, Frame, Hint,
-    Incident, Lesson, LessonFault, MOVES_MAX, Mode, Move, Note, Operation, Outcome, Overlap, PICTURES, PlantedBug,
-    ProgressCheck, Puzzle, Repair, Revision, SPAN_MS_MAX, STUDENT_SEEDS, Stake, StakeStyle, Statement, Step,
-    StepSearch, StepTask, Variation, WrongSolution, edition_file, edition_folder, is_id, json_message, quoted,
+    ArgumentStep, Assignment, BYTES_MAX, BudgetItem, Button, Cluster, Comparison, CostedRun, FORMAT, FixChoice, Frame,
+    Hint, Incident, Lesson, LessonFault, MOVES_MAX, Mode, Move, Note, Operation, Outcome, Overlap, PICTURES,
+    PlantedBug, ProgressCheck, Puzzle, Repair, Revision, SPAN_MS_MAX, STUDENT_SEEDS, Stake, StakeStyle, Statement,
+    Step, StepSearch, StepTask, Variation, WrongSolution, edition_file, edition_folder, is_id, json_message, quoted,
 };
 pub use glossary::{GLOSSARY_BYTES_MAX, Glossary, Source, Term};
 pub use grade::{GRADING_MS_MAX, Grade, StepGrade};
-pub use hand_in::{Attempt, HAND_IN_BYTES_MAX, HandIn, NAME_MAX, StepWork, clean_name, task_digest};
+pub use hand_in::{Attempt, HAND_IN_BYTES_MAX, HandIn, NAME_MAX, Receipt, StepWork, clean_name, plain_id, task_digest};
 pub use mistakes::{Mistakes, answer_to_try};
 pub use part::Part;
 pub use portions::{Portion, portions};

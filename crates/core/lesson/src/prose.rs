@@ -4,6 +4,7 @@
 //! and the lesson check compares with `lesson.json`. An author's HTML never reaches the page.
 
 mod comments;
+mod excerpt;
 mod fault;
 mod markup;
 mod names;
@@ -12,6 +13,7 @@ mod sections;
 mod translation;
 
 pub use comments::without_comments;
+pub(crate) use excerpt::{EXPLANATION, excerpt};
 pub use fault::{ProseFault, ProseProblem};
 pub use markup::{Block, Inline, Reference, Target};
 pub use names::Names;

@@ -9,6 +9,8 @@ pub enum ToolRequest {
     Check(String),
     /// Solves the puzzles of a `lesson.json`. The answer is a list of [`PuzzleReport`](crate::PuzzleReport)s.
     Solve(String),
+    /// Makes an assignment. The answer is its key.
+    Assign(Box<crate::assignment::Order>),
     /// Grades a hand-in. The answer is a [`Grade`](crate::Grade).
     Grade {
         /// The instructor's `lesson.json`.

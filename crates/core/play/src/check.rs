@@ -64,7 +64,7 @@ pub fn check(
     Ok(faults.into_iter().flatten().collect())
 }
 
-fn check_variation(
+pub(crate) fn check_variation(
     protocol: &AnyProtocol,
     begin_search: BeginSearch,
     lesson: &Lesson,

@@ -1,7 +1,7 @@
 //! Grades a hand-in by replaying its runs and graded turns. Only those earn points, and everything else is self-reported.
 
 use quorum_board::{AnyBoard, Fault, Game, Solution};
-use quorum_kernel::{Text, digest};
+use quorum_kernel::{Text, digest, text};
 use quorum_lesson::{Grade, HandIn, Lesson, LessonFault, StepGrade, StepTask, StepWork, Turn};
 use quorum_sim::Recording;
 
@@ -21,8 +21,10 @@ const LONG_RUN_MOVES: usize = 6;
 /// # Errors
 /// Returns a fault in the lesson.
 pub fn grade(protocol: &AnyProtocol, lesson: &Lesson, hand_in: &HandIn) -> Result<Grade, LessonFault> {
-    let lesson = lesson.clone().with_seed(hand_in.seed_in(lesson));
-    let mut grade = Grade { name: hand_in.name.clone(), student: hand_in.student.clone(), ..Grade::default() };
+    let (assigned, lesson) = (lesson, lesson.clone().with_seed(hand_in.seed_in(lesson)));
+    let handed_in_ms = lesson.is_key().then(|| hand_in.receipt.as_ref().map_or(0, |receipt| receipt.at_ms));
+    let (name, student) = (hand_in.name.clone(), hand_in.student.clone());
+    let mut grade = Grade { name, student, handed_in_ms, ..Grade::default() };
     let (nothing, game) = (StepWork::default(), lesson.game());
     for (index, step) in lesson.steps.iter().enumerate() {
         let work = hand_in.steps.get(step.id()).unwrap_or(&nothing);
@@ -44,7 +46,37 @@ pub fn grade(protocol: &AnyProtocol, lesson: &Lesson, hand_in: &HandIn) -> Resul
             (false, _) => self_reported(&step.ask, work),
         });
     }
+    let own =
+        (0..lesson.steps.len()).filter(|index| lesson.earns_point(*index) && assigned.steps[*index].is_personal());
+    let (won, lost): (Vec<_>, Vec<_>) = own.partition(|index| grade.steps[*index] == StepGrade::Solved);
+    for ((index, step), game) in lesson.graded_rules().filter_map(|rule| Some((rule, game.as_ref()?))) {
+        // A rule is the same for everybody, so only a student's own wins show that it wasn't copied.
+        grade.steps.push(match hand_in.steps.get(step.id()).and_then(|work| work.rule.as_deref()) {
+            None => StepGrade::Missing,
+            Some(_) if grade.steps[index] != StepGrade::Solved => StepGrade::NotSolved(text!("grade-rule-without-win")),
+            Some(_) if won.len() < lost.len() => {
+                StepGrade::NotSolved(text!("grade-rule-too-few-wins", won = won.len(), of = won.len() + lost.len()))
+            }
+            Some(rule) => {
+                grade_rule(protocol.board()?, game, index, rule).map_err(|fault| fault_in(&lesson, (index, fault)))?
+            }
+        });
+    }
+    if lesson.is_key() {
+        // Classmates who get the same position find the same moves.
+        let is_telling = |id: &str| assigned.steps.iter().any(|step| step.id() == id && !step.is_personal());
+        grade.long_runs.retain(|(id, _)| is_telling(id));
+        grade.keep_points_of(&lesson);
+    }
     Ok(grade)
+}
+
+fn grade_rule(board: AnyBoard, game: &Game, index: usize, rule: &str) -> Result<StepGrade, Fault> {
+    Ok(match game.rule_holds(board, index, rule)? {
+        Some(true) => StepGrade::Solved,
+        Some(false) => StepGrade::NotSolved(Text::new("grade-rule-falls").with("given", rule)),
+        None => StepGrade::NoReplay(Text::new("grade-no-such-rule")),
+    })
 }
 
 /// Fails if the run doesn't replay.

@@ -1,6 +1,7 @@
 //! Plays, checks, solves, grades and writes lessons, with the real protocols.
 
 mod any_protocol;
+mod assign;
 mod attempt;
 pub mod author;
 mod bound;
@@ -11,6 +12,7 @@ pub mod facts;
 mod fix;
 mod games;
 mod grade;
+pub mod homework;
 mod move_writer;
 mod pattern;
 mod play;
@@ -21,11 +23,13 @@ mod search;
 mod solve;
 mod stakes;
 mod stats;
+pub mod swaps;
 mod tables;
 mod trail;
 mod turn;
 
 pub use any_protocol::{AnyCondition, AnyProtocol};
+pub use assign::assign;
 pub use bound::{
     BoundFix, BoundLesson, BoundMove, BoundNote, BoundProgressCheck, BoundPuzzle, BoundStep, NoteTrigger, Task,
 };

@@ -148,6 +148,22 @@ board-reason-about = If you’re right, a rule is stopping you, and only one of 
 board-reasons = You could win if the rule were…
 board-called = Your answer: it can’t be done.
 board-called-about = The grader will check that. You can change your answer until you hand it in.
+assigned-position = Your own position differs from this by a few moves.
+hand-in-called = it can’t be done
+answer-kept = Your answer so far: { $answer }.
+answer-call-because = it can’t be done, but could with “{ $reason }”
+answer-win = { $count ->
+    [one] a win in 1 move
+   *[other] a win in { $count } moves
+}
+answer-win-and-rule = { $count ->
+    [one] a win in 1 move, and a rule
+   *[other] a win in { $count } moves, and a rule
+}
+answer-win-and-option = { $count ->
+    [one] a win in 1 move, and the rule “{ $rule }”
+   *[other] a win in { $count } moves, and the rule “{ $rule }”
+}
 board-reason-shown = Here’s how you could win with this rule instead:
 board-take-back = Keep trying
 board-another = Another one

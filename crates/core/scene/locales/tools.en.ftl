@@ -63,6 +63,10 @@ hand-in-bad-zip = This zip file is damaged or encrypted, or it uses an unusual c
 hand-in-deep-zip = This zip file is inside three others. Unpack it yourself.
 hand-in-too-many = There are more than { $files } files, or more than { $mb } MB after unpacking. Grade them in parts.
 hand-in-other-student = This file has the name “{ $name }”, but it was uploaded by { $uploader }. Hand in your own work, under the name that you have in Gradescope. If your name is in another script there, also enter your Gradescope email under “Hand in”.
+hand-in-other-id = This file has the ID “{ $id }”, but Gradescope knows you as { $own }. Do the assignment with your own email or student ID.
+hand-in-no-id = This file has no student ID, and an assignment needs one. Ask the student to hand in their work again.
+hand-in-needs-key = This work is for the assignment “{ $title }”, and only its own key can grade it: { $file }.
+hand-in-is-key = This is an assignment’s key, not a student’s work. If it’s yours, open it separately.
 hand-in-student = Student ID or email (optional)
 hand-in-code-solved = solved, with your code
 hand-in-code-changed = solved, with the code that passed and your later changes
@@ -75,6 +79,10 @@ grade-other-version = The run is from another version of the protocol. Grade it 
 grade-no-move = Move { $number } (“{ $label }”) isn’t possible in this level.
 grade-too-many-moves = An attempt can have at most { $max } moves, and those don’t win.
 grade-not-won = The moves don’t reach the level’s goal.
+grade-rule-without-win = A rule only counts after a win in its level.
+grade-rule-too-few-wins = Rules only count for a student who has won half of their own positions. This one has won { $won } of { $of }.
+grade-rule-falls = The gremlin breaks the rule “{ $given }”.
+grade-no-such-rule = This level doesn’t offer that rule. The file was changed or damaged.
 grade-wrong-call = The answer was “It can’t be done”, but the level can be won in { $count ->
     [one] one move
    *[other] { $count } moves
@@ -88,6 +96,24 @@ grades-hints = Hints (self-reported)
 grades-notes = Notes
 grades-replayed = { $step } (replayed)
 grades-self-reported = { $step } (self-reported)
+grades-no-point = { $step } (no points)
+grades-rule = { $step }: the rule
+grades-from-key = { $n ->
+    [one] Graded 1 file with the assignment’s key.
+   *[other] Graded { $n } files with the assignment’s key.
+}
+grades-no-key = { $why } Drop that file here.
+grades-not-the-key = this is the file for students. To grade, drop the assignment’s key, whose name ends with “-key.json”.
+grades-not-assigned = This work is for a lesson, not for an assignment, so its answers were public or could be found. For graded work, use “Make the assignment” under “Teach”.
+grades-ids-unchecked = Each student’s ID picks their problems. Add the roster to check that students have used their own.
+grades-earlier-files = The last of this student’s files counts. The others: { $files }.
+grades-unknown-id = The ID “{ $id }” isn’t in the roster, so this file earns nothing. If it’s only mistyped, enter the points yourself: { $points }.
+grades-other-id = The ID “{ $id }” doesn’t belong to { $uploader }, who uploaded this file, so it earns nothing. It would have earned { $points }.
+grades-shared-id = Several students have uploaded work with the ID “{ $id }”. Add the roster, so that its owner gets the points: { $points }.
+receipt-title = Receipt: { $title }
+receipt-about = This is the work of { $name } ({ $id }). It isn’t graded here, and it only counts once the instructor has this link or the file.
+receipt-code = code
+receipt-run = a run
 grades-solved = solved
 grades-not-solved = not solved
 grades-partly-solved = partly solved ({ $share })

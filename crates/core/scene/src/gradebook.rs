@@ -5,12 +5,13 @@ mod graded_file;
 mod import;
 mod names;
 mod roster;
+mod student_ids;
 mod students;
 mod titles;
 mod uploaders;
 
 use quorum_kernel::{Arg, CompactSort, Text};
-use quorum_lesson::{HandIn, Lesson, Step, StepGrade};
+use quorum_lesson::{HandIn, Lesson, Step, StepGrade, StepTask};
 use serde_json::{Value, json};
 
 use crate::i18n::say;
@@ -20,10 +21,11 @@ use graded_file::decimal;
 pub use import::{Import, absent_students};
 pub use names::{is_other_script, is_same_person};
 pub use roster::{Assignment, Roster, RosterMember};
+pub use student_ids::refuse_classmates_files;
 pub use students::Student;
 use students::{count, students};
-pub use titles::{file_stem, step_title, with_titles};
-pub use uploaders::{is_upload, refuse_classmates_files};
+pub use titles::{assignment_points, file_stem, step_title, with_titles};
+pub use uploaders::is_upload;
 
 /// The grades for one lesson.
 pub struct Gradebook<'a> {
@@ -52,13 +54,54 @@ pub fn edition_of(lesson: &str, hand_in: &str) -> Option<usize> {
     HandIn::parse(hand_in).ok().filter(|hand_in| hand_in.lesson == lesson).map(|hand_in| hand_in.edition)
 }
 
+/// The column of a step, or of a level's rule.
+struct Column<'a> {
+    step: &'a Step,
+    name: String,
+    earns_point: bool,
+}
+
+impl Column<'_> {
+    fn title(&self) -> String {
+        let id = match (self.earns_point, self.step.is_graded()) {
+            (true, _) => "grades-replayed",
+            (false, true) => "grades-no-point",
+            (false, false) => "grades-self-reported",
+        };
+        say(&Text::new(id).with("step", self.name.as_str()))
+    }
+}
+
 impl Gradebook<'_> {
     /// The index of the first step's column.
     pub const FIRST_STEP: usize = 6;
 
     /// The highest possible number of points.
     pub fn points(&self) -> usize {
-        self.lesson.steps.iter().filter(|step| step.is_graded()).count()
+        self.lesson.points()
+    }
+
+    /// One for each of a grade's results.
+    fn columns(&self) -> impl Iterator<Item = Column<'_>> {
+        let steps = self.lesson.steps.iter().enumerate().map(|(index, step)| Column {
+            step,
+            name: step.id().to_owned(),
+            earns_point: self.lesson.earns_point(index),
+        });
+        steps.chain(self.lesson.graded_rules().map(|(_, step)| Column {
+            step,
+            name: say(&Text::new("grades-rule").with("step", step.id())),
+            earns_point: true,
+        }))
+    }
+
+    /// What the instructor has to know about the whole table.
+    pub fn caveat(&self, roster: Option<&Roster>) -> Option<Text> {
+        match (&self.lesson.assignment, roster) {
+            (None, _) => (self.points() > 0).then(|| Text::new("grades-not-assigned")),
+            (Some(_), None) => self.lesson.has_student_seeds().then(|| Text::new("grades-ids-unchecked")),
+            (Some(_), Some(_)) => None,
+        }
     }
 
     /// The title of each column.
@@ -74,7 +117,7 @@ impl Gradebook<'_> {
             Text::new("grades-notes"),
         ];
         let id = self.has_ids().then(|| say(&Text::new("grades-student-id")));
-        first.iter().map(say).chain(self.lesson.steps.iter().map(title)).chain(id).collect()
+        first.iter().map(say).chain(self.columns().map(|column| column.title())).chain(id).collect()
     }
 
     /// The IDs come last, so that the other columns are always in the same places.
@@ -133,10 +176,10 @@ impl Gradebook<'_> {
             Err(why) => return vec![say(why)],
         };
         let looked = grade.solutions.iter().map(|step| say(&Text::new("grades-solution").with("step", step.as_str())));
-        let steps = self.lesson.steps.iter().zip(&grade.steps);
+        let steps = self.columns().zip(&grade.steps);
         let tests: Arg = grade.newer_tests.iter().map(String::as_str).collect();
         let newer = (!grade.newer_tests.is_empty()).then(|| say(&Text::new("grades-newer-tests").with("tests", tests)));
-        let reasons = steps.filter_map(|(step, grade)| Some(format!("{}: {}", step.id(), reason(grade)?)));
+        let reasons = steps.filter_map(|(column, grade)| Some(format!("{}: {}", column.name, reason(grade)?)));
         reasons.chain(looked).chain(newer).collect()
     }
 
@@ -154,22 +197,22 @@ impl Gradebook<'_> {
 
     /// One student's `results.json`. See <https://gradescope-autograders.readthedocs.io/en/latest/specs/>.
     pub fn gradescope(&self, graded: &GradedFile) -> String {
-        let test = |(step, grade): (&Step, &StepGrade)| {
+        let test = |(column, grade): (Column<'_>, &StepGrade)| {
             let mut test = json!({
-                "name": title(step),
+                "name": column.title(),
                 "score": number(grade.hundredths()),
-                "max_score": u8::from(step.is_graded()),
+                "max_score": u8::from(column.earns_point),
                 "status": if grade.is_passed() { "passed" } else { "failed" },
                 "output": reason(grade).unwrap_or_else(|| result(grade)),
             });
-            // Otherwise, a student could upload each answer to “It can't be done” in turn.
-            if step.level().is_some() {
+            // Otherwise, a student could upload each answer in turn. They can run a lab's tests themselves.
+            if !matches!(column.step.ask, StepTask::Write { .. }) {
                 test["visibility"] = "after_published".into();
             }
             test
         };
         let (output, tests) = match &graded.grade {
-            Ok(grade) => (grade.name.clone(), self.lesson.steps.iter().zip(&grade.steps).map(test).collect()),
+            Ok(grade) => (grade.name.clone(), self.columns().zip(&grade.steps).map(test).collect()),
             Err(why) => (say(why), Vec::new()),
         };
         let results = json!({
@@ -178,11 +221,6 @@ impl Gradebook<'_> {
         });
         format!("{results:#}\n")
     }
-}
-
-fn title(step: &Step) -> String {
-    let text = if step.is_graded() { Text::new("grades-replayed") } else { Text::new("grades-self-reported") };
-    say(&text.with("step", step.id()))
 }
 
 fn result(grade: &StepGrade) -> String {

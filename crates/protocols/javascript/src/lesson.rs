@@ -1,11 +1,12 @@
 //! Checks and grades lessons with `write` steps. `quorum-lesson` does everything that doesn't need to run code.
 
 mod partial_credit;
+mod published;
 mod repair;
 
 use quorum_checker::search_job;
 use quorum_kernel::{Budget, Contract, Text, digest, text};
-use quorum_lesson::{Grade, HandIn, Lesson, LessonFault, Step, StepGrade, StepTask, WrongSolution};
+use quorum_lesson::{Grade, HandIn, Lesson, LessonFault, Step, StepGrade, StepTask, WrongSolution, assignment::Order};
 use quorum_play::AnyProtocol;
 
 use crate::{Assignment, External, JavaScript, Judge, judge::BUILT_IN_KEYS};
@@ -132,6 +133,24 @@ fn file(lesson: &Lesson, field: &str, name: Option<&String>) -> Result<String, T
     lesson.files.get(name).map(|lines| lines.join("\n")).ok_or_else(|| text!("node-check-no-file", name))
 }
 
+/// Makes an assignment from a lab, and returns its key. That lists each step's tests, so all of them count, whatever a
+/// hand-in's format is.
+///
+/// # Errors
+/// If the lesson can't be assigned.
+pub fn assign(order: &Order) -> Result<String, Text> {
+    let mut making = order.begin()?;
+    for index in 0..making.lesson.steps.len() {
+        if let Some(assignment) = assignment(&making.lesson, index) {
+            making.step(index)["tests"] = test_ids(&assignment)?.into();
+        }
+    }
+    if order.is_public {
+        making.published = published::fingerprints(&making.lesson, &order.published);
+    }
+    making.finish()
+}
+
 /// Grades a hand-in by testing its code. The lesson has to come from the instructor. For partial credit and repair
 /// tasks, its files have to be attached.
 ///
@@ -183,6 +202,7 @@ pub fn grade_with(
                 }
                 // Recorded answers prove nothing, so only the files count.
                 (None, Some(program)) => run(External::new(program.files, None), &test)?,
+                (None, None) if published::is_copy(&lesson, code) => StepGrade::NotSolved(text!("node-published")),
                 (None, None) => test(code)?,
             };
             if counted.is_none() || new.hundredths() > result.hundredths() {
@@ -197,6 +217,7 @@ pub fn grade_with(
         let compared = counted.filter(|_| result.hundredths() > 0 && step.repair().is_none());
         grade.code.extend(compared.map(|code| (step.id().to_owned(), without_spaces(code))));
     }
+    grade.keep_points_of(&lesson);
     Ok(grade)
 }
 

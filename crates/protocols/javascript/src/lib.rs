@@ -28,7 +28,7 @@ use serde::Serialize;
 pub use client::{Answer, Client, Request};
 pub use client_name::ClientName;
 pub use judge::{Assignment, Failure, Judge, Report, TestReport, TestStatus};
-pub use lesson::{assignment, check_changes, check_json, grade, grade_with};
+pub use lesson::{assign, assignment, check_changes, check_json, grade, grade_with};
 pub use message::{Json, Message, Timer};
 pub use recap::{Recap, RecapEvent};
 pub use server::{CODE_BYTES_MAX, External, Mistake, Place, Runner, Server, attach};

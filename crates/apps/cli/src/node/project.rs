@@ -3,13 +3,14 @@
 use std::{
     ffi::OsString,
     path::{Path, PathBuf},
+    time::UNIX_EPOCH,
 };
 
 use anyhow::{Context, Result, bail, ensure};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorum_javascript::{Assignment, External, assignment};
 use quorum_kernel::Text;
-use quorum_lesson::{HandIn, Lesson};
+use quorum_lesson::{HandIn, Lesson, Receipt, prose::Prose};
 use quorum_programs::{Files, Language, Launch, PROJECT_BYTES_MAX, read_project, working_python};
 use quorum_scene::i18n::say;
 
@@ -38,7 +39,7 @@ pub struct Submission {
     /// Your name, as your course knows it.
     #[arg(long)]
     name: String,
-    /// Your student ID or email address.
+    /// Your student ID or email address. An assignment needs it.
     #[arg(long)]
     student: Option<String>,
     /// The file to write.
@@ -95,6 +96,10 @@ pub fn launch(typed: &[OsString]) -> Launch {
 pub fn hand_in(Submission { lesson, name, student, out }: &Submission) -> Result<Outcome> {
     let lab = Lesson::parse(&LessonSource::find(lesson)?.bundle()?.json)?;
     ensure!(!project_steps(&lab).is_empty(), NO_STEP);
+    ensure!(
+        student.is_some() || lab.assignment.is_none(),
+        "this assignment needs your student ID or email. Add --student"
+    );
     let (files, left_out) = read_project(Path::new("."));
     if let Some(file) = left_out.first() {
         bail!(
@@ -114,6 +119,11 @@ pub fn hand_in(Submission { lesson, name, student, out }: &Submission) -> Result
 /// A hand-in with the same program in each step of a lab, except in repair tasks.
 pub fn hand_in_of(lab: &Lesson, name: &str, files: Files) -> HandIn {
     let mut hand_in = HandIn { name: name.to_owned(), edition: lab.edition(), ..HandIn::new(&lab.id) };
+    hand_in.receipt = lab.assignment.as_ref().map(|_| {
+        let at_ms = UNIX_EPOCH.elapsed().map_or(0, |time| time.as_millis() as u64);
+        let english = lab.text.get("en").and_then(|lines| Prose::read(&lines.join("\n")).ok());
+        english.map_or_else(|| Receipt { at_ms, ..Receipt::default() }, |(prose, _)| Receipt::new(lab, &prose, at_ms))
+    });
     let code = External::new(files, None).code();
     project_steps(lab).iter().for_each(|(step, _)| hand_in.add_code(step, code.clone()));
     hand_in

@@ -85,6 +85,7 @@ fn main() {
                 JUDGE.with_borrow_mut(|it| judge(request, it)).unwrap_or_else(|why| send(&Err::<(), _>(why)))
             }
             (_, Ok(ToolRequest::Check(lesson))) => send(&Ok::<_, Text>(quorum_javascript::check_json(&lesson))),
+            (_, Ok(ToolRequest::Assign(order))) => send(&quorum_javascript::assign(&order)),
             (_, Ok(ToolRequest::Grade { lesson, hand_in })) => send(&quorum_javascript::grade(&lesson, &hand_in)),
             (_, Ok(ToolRequest::Capture(_) | ToolRequest::Solve(_) | ToolRequest::Author(_)) | Err(_)) => return false,
         }

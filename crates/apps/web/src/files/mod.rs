@@ -4,6 +4,7 @@ mod captions;
 mod drafts;
 mod glossary;
 mod kept_runs;
+mod keys;
 mod lesson_files;
 mod mistakes;
 mod names;
@@ -17,6 +18,7 @@ pub use captions::Captions;
 pub use drafts::{delete_draft, draft_ids, load_draft, save_draft};
 pub use glossary::{fetch_glossary, use_glossary};
 pub use kept_runs::{KeptRun, RunKeeper};
+pub use keys::{delete_key, load_key, read_key, save_key, stored_keys};
 pub use lesson_files::{
     LessonFiles, LessonOrigin, attempt_prefix, fetch_curriculum, use_lesson_files, use_lessons_after,
 };
@@ -29,5 +31,5 @@ pub use progress::{
     stored_name, use_storage_changes,
 };
 pub use steps::{KeptSteps, Place, Playing, forget_in_tab};
-pub use terms::{Terms, allow_searches};
+pub use terms::{Terms, allow_searches, assigned_query};
 pub use work::{Work, use_work};

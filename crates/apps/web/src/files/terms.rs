@@ -5,7 +5,7 @@ use quorum_lesson::Lesson;
 use quorum_scene::i18n::Language;
 
 use super::{LessonFiles, fetch_curriculum};
-use crate::platform::Query;
+use crate::platform::{Layout, Query};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Terms {
@@ -31,6 +31,12 @@ impl Terms {
     }
 }
 
+/// What's left of an address's query in an assignment: its step, and whether it's in a frame.
+pub fn assigned_query(query: &Query) -> Query {
+    let layout = if matches!(query.layout, Layout::Embed | Layout::EmbedStep) { query.layout } else { Layout::Normal };
+    Query { step: query.step.clone(), layout, assigned: true, ..Query::default() }
+}
+
 /// Fails on a class build, where searches would solve homework that a student has rebuilt.
 pub async fn allow_searches(language: &Language) -> Result<(), Text> {
     // Only a class build has the project's own lessons as copies for students.
@@ -40,7 +46,7 @@ pub async fn allow_searches(language: &Language) -> Result<(), Text> {
 
 #[cfg(test)]
 mod tests {
-    use quorum_lesson::{student_copy, with_hints};
+    use quorum_lesson::student_copy;
 
     use super::*;
 
@@ -59,9 +65,18 @@ mod tests {
         for query in ["", "?hints", "?lecture", "?practice", "?embed"] {
             assert_eq!(terms(&student_copy(GAME), query), [true, true, false], "{query}");
         }
-        assert_eq!(terms(&student_copy(&with_hints(GAME)), ""), [true, true, true]);
+        assert_eq!(terms(&student_copy(&GAME.replacen('{', r#"{"allow-hints": true,"#, 1)), ""), [true, true, true]);
         assert_eq!(terms(SET, ""), [false, true, false]);
         assert_eq!(terms(SET, "?practice"), [false, false, true]);
         assert_eq!(terms(&student_copy(SET), "?practice"), [true, true, false]);
+    }
+
+    #[test]
+    fn no_address_shows_an_assignment_in_another_way() {
+        let plain = assigned_query(&Query::parse("?step=b"));
+        for more in ["lecture", "answer-key", "handout", "sheet", "hints", "practice&position=1-review", "figure"] {
+            assert_eq!(assigned_query(&Query::parse(&format!("?step=b&{more}"))), plain, "{more}");
+        }
+        assert_eq!(assigned_query(&Query::parse("?embed")).layout, Layout::Embed);
     }
 }

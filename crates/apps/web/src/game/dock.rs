@@ -16,7 +16,10 @@ use super::{
     takeaway::Takeaway,
     words::{Words, line, sentence},
 };
-use crate::widgets::{draw_icon, on_single_click};
+use crate::{
+    lesson::answer_words,
+    widgets::{draw_icon, on_single_click},
+};
 
 /// The icons of a level's buttons, by their actions.
 const ICONS: [(&str, &str); 4] = [("undo", "undo"), ("restart", "seed"), ("hint", "help"), ("give-up", "shield")];
@@ -25,6 +28,8 @@ pub struct Dock<'a> {
     pub words: Words<'a>,
     pub press: &'a Callback<Press>,
     pub has_hints: bool,
+    /// A win that's handed in can't be replaced with “It can't be done”.
+    pub can_call: bool,
 }
 
 /// `on_next` leaves a finished step.
@@ -36,7 +41,11 @@ pub fn dock(
     on_takeaway: Option<&Callback<Takeaway>>,
 ) -> Html {
     let (press, screen) = (&session.press, words.screen);
-    let dock = Dock { words, press, has_hints: session.terms.has_hints };
+    let can_call = session.answer.as_ref().is_none_or(|work| work.moves().is_none());
+    let dock = Dock { words, press, has_hints: session.terms.has_hints, can_call };
+    // The other screens are about that answer.
+    let answer = session.answer.as_ref().filter(|_| matches!(screen.task, Task::Play { .. } | Task::Reason { .. }));
+    let answer = answer.and_then(|work| answer_words(work, Some((words.lesson, words.prose))));
     let take_back = || dock.button("take-back", t!("board-take-back"), Press::Rewind(screen.saved.moves.len()), true);
     let again = || dock.button("again", t!("board-again"), Press::Rewind(0), true);
     let (card, buttons) = match &screen.task {
@@ -75,6 +84,7 @@ pub fn dock(
         }
         Task::Reason { options } => (dock.reasons(options), take_back()),
         Task::Called { reason } => (note(reason.as_deref().and_then(|id| words.reason(id))), take_back()),
+        Task::Rule { rule, options, answer } => (dock.rule(rule, options, answer.as_ref()), again()),
         Task::Exam { tried } => (dock.exam(tried), Html::default()),
     };
     let way_on = match screen.saved.order {
@@ -90,6 +100,7 @@ pub fn dock(
     html! {
         <div class="dock">
             <div class="card" aria-live="polite">{ card }</div>
+            <>if let Some(answer) = answer { <p class="proof handed-in" data-answer="">{ t!("answer-kept", answer = answer) }</p> }</>
             <div class="buttons"><>{ for takeaways }</><>{ buttons }</><>{ for next }</></div>
         </div>
     }
@@ -141,7 +152,7 @@ impl Dock<'_> {
                 { self.button("undo", t!("board-undo"), Press::Rewind(moves.saturating_sub(1)), moves > 0) }
                 { self.button("restart", t!("board-restart"), Press::Rewind(0), moves > 0) }
                 { for self.has_hints.then(|| self.button("hint", hint, Press::Hint, is_open)) }
-                { self.button("give-up", t!("board-give-up"), Press::GiveUp, is_open) }
+                { self.button("give-up", t!("board-give-up"), Press::GiveUp, is_open && self.can_call) }
             </>
         }
     }
@@ -201,6 +212,24 @@ impl Dock<'_> {
                 <p>{ sentence(self.words.sheet(), rule, current.filter(|_| report.and_then(survival).is_some())) }</p>
                 <div class="choices">{ for self.words.shuffled(options.iter().map(|(id, _)| id)).into_iter().map(option) }</div>
                 { for report.and_then(survival) }
+            </div>
+        }
+    }
+
+    /// A repair that only the grader judges.
+    fn rule(&self, rule: &str, options: &[String], answer: Option<&String>) -> Html {
+        let option = |id: &String| option_choice(self.words, id, None, answer == Some(id), self.press);
+        html! {
+            <div class="repair" data-rule-answer={answer.cloned().unwrap_or_default()}>
+                if let Some(cases) = Cases::of(self.words, self.words.screen.step) {
+                    <h2>{ t!("table-decide") }</h2>
+                    { cases.foldable(Tap::Decides(self.press)) }
+                } else {
+                    <h2>{ t!("board-repair") }</h2>
+                    <p>{ sentence(self.words.sheet(), rule, answer.map(String::as_str)) }</p>
+                    <div class="choices">{ for self.words.shuffled(options.iter()).into_iter().map(option) }</div>
+                }
+                if answer.is_some() { <p class="proof">{ t!("board-called-about") }</p> }
             </div>
         }
     }

@@ -6,7 +6,7 @@ use quorum_board::{
     table::Row,
 };
 use quorum_kernel::NodeId;
-use quorum_lesson::{Lesson, prose::Prose};
+use quorum_lesson::{Lesson, Step, prose::Prose};
 use yew::{Callback, Html, classes, html};
 
 use super::{
@@ -26,11 +26,13 @@ pub fn textbook_name(words: Words<'_>, rule: &RuleView) -> Option<Html> {
 /// The rules in force. The one that has just decided is lit, and after a win the one that was broken.
 pub fn rule_list(words: Words<'_>) -> Html {
     let remarks = words.screen.frames.last().map_or(&[][..], |frame| &frame.remarks);
+    let has_repairs = words.lesson.steps.iter().filter_map(Step::level).any(|level| level.repair.is_some());
+    let has_weak_rule = words.lesson.sheet.is_some() && !(words.lesson.is_assigned() && has_repairs);
     let lit = match &words.screen.task {
-        Task::Repair { rule, .. } | Task::Write { rule, .. } => Some(rule),
+        Task::Repair { rule, .. } | Task::Write { rule, .. } | Task::Rule { rule, .. } => Some(rule),
         Task::Sheet { report: Some(report), .. } => words.blamed_rule(report).map(|rule| &rule.id),
         // Such a game has no repair that names the weak rule.
-        Task::Won { .. } if words.lesson.sheet.is_some() && words.screen.replay.is_none() => {
+        Task::Won { .. } if has_weak_rule && words.screen.replay.is_none() => {
             words.screen.rules.iter().find(|rule| !rule.is_earned).map(|rule| &rule.id)
         }
         _ => remarks.iter().find(|remark| remark.is_refusal).or(remarks.last()).map(|remark| &remark.rule),

@@ -6,7 +6,7 @@ use std::{
 };
 
 use quorum_board::{
-    Difficulty, Opening, Order, Press, Reply, Request, Screen,
+    Assigned, Difficulty, Opening, Order, Press, Reply, Request, Screen,
     screen::{Advice, Saved, Task},
 };
 use quorum_kernel::Text;
@@ -38,6 +38,8 @@ pub struct GameSession {
     /// Why progress is missing, or won't be kept.
     pub notice: Option<Text>,
     pub terms: Terms,
+    /// What graded work has for the open step.
+    pub answer: Option<StepWork>,
     pub press: Callback<Press>,
     /// Whether the game's last page is open.
     pub has_ended: bool,
@@ -132,7 +134,9 @@ pub fn use_game(
         (press, connection.callback(&redraw, Connection::set_ended))
     });
     let (press, set_ended) = (*callbacks).clone();
-    GameSession { screen, progress, is_busy, problem, notice, terms, press, has_ended, set_ended }
+    let graded_step = screen.as_ref().filter(|_| terms.is_graded && storing == Storing::Everything);
+    let answer = graded_step.and_then(|screen| work.get().steps.remove(&screen.saved.step));
+    GameSession { screen, progress, is_busy, problem, notice, terms, answer, press, has_ended, set_ended }
 }
 
 /// Asks the generator for a level that the learner hasn't seen.
@@ -306,7 +310,8 @@ impl Connection {
     }
 
     fn open_game(&self) {
-        let Some(game) = self.files.lesson.game() else { return };
+        let lesson = &self.files.lesson;
+        let Some(game) = lesson.game() else { return };
         let (progress, steps) = (self.state.borrow().progress.clone(), self.files.steps());
         let Place { step, order, has_ended } =
             self.place.borrow().clone().unwrap_or_else(|| self.first_place(&progress));
@@ -324,6 +329,7 @@ impl Connection {
         let mut opening = Opening {
             first_answers: progress.first_answers.into_iter().collect(),
             is_graded: self.is_graded,
+            assigned: lesson.is_assigned().then_some(Assigned { has_hints: lesson.allow_hints }),
             others,
             ..Opening::new(game, saved)
         };
@@ -376,11 +382,16 @@ fn work_in(screen: &Screen) -> StepWork {
     let has_hint =
         matches!(screen.advice(), Some(Advice::Winnable { .. } | Advice::Lost { .. } | Advice::Hopeless { .. }));
     let won = if is_won(screen) { StepWork::of_moves(&screen.saved.moves) } else { StepWork::default() };
-    StepWork { first_answer: screen.saved.reason().cloned().or(call), hint: has_hint || screen.saved.is_helped, ..won }
+    let rule = if let Task::Rule { answer, .. } = &screen.task { answer.clone() } else { None };
+    let first_answer = screen.saved.reason().cloned().or(call);
+    StepWork { first_answer, rule, hint: has_hint || screen.saved.is_helped, ..won }
 }
 
 pub fn is_won(screen: &Screen) -> bool {
-    matches!(screen.task, Task::Won { blocker: None, .. } | Task::Repair { .. } | Task::Write { .. })
+    matches!(
+        screen.task,
+        Task::Won { blocker: None, .. } | Task::Repair { .. } | Task::Write { .. } | Task::Rule { .. }
+    )
 }
 
 /// The progress that a screen shows.

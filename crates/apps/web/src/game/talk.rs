@@ -41,7 +41,7 @@ pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Ht
         Task::Point { .. } => plain(t!("board-point"), t!("board-point-about")),
         Task::Won { is_gold, .. } | Task::Repair { is_gold, .. } => result(words, section, *is_gold),
         // The medal depends on the table too.
-        Task::Write { .. } => Talk { picture: Html::default(), ..result(words, section, false) },
+        Task::Write { .. } | Task::Rule { .. } => Talk { picture: Html::default(), ..result(words, section, false) },
         Task::Tour { stop, .. } => stop.as_ref().and_then(|id| section.note(id)).map_or(opening, |note| {
             let (heading, text) = note.text.split_at(note.text.len().min(1));
             Talk { heading: line(heading), text: line(text), ..Talk::default() }

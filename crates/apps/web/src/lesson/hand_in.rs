@@ -1,13 +1,16 @@
 //! The dialog in which a student hands in a lesson.
 
-use quorum_lesson::{HandIn, NAME_MAX, Step, StepWork, clean_name, task_digest};
+use quorum_lesson::{HandIn, Receipt, Step, StepWork, clean_name, plain_id, task_digest};
 use quorum_scene::{StepMark, link::ADDRESS_SAFE};
 use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_state};
 
-use super::name_form::name_field;
+use super::{
+    answer::answer_words,
+    name_form::{id_field, name_field},
+};
 use crate::{
     files::{LessonFiles, Work},
-    platform::{Loaded, Route, field_value, pack, set_state, use_task},
+    platform::{Loaded, Route, pack, use_task},
     widgets::{CopyField, Modal, draw_icon},
 };
 
@@ -26,7 +29,9 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
     let HandInDialogProps { files, work, marks, on_close } = props;
     let typed = use_state(|| work.get().name);
     let student = use_state(|| work.get().student);
-    let mut hand_in = HandIn { name: clean_name(&typed), student: clean_name(&student), ..work.get() };
+    let (now_ms, is_assigned) = (use_state(|| js_sys::Date::now() as u64), files.lesson.is_assigned());
+    let receipt = is_assigned.then(|| Receipt::new(&files.lesson, &files.prose, *now_ms));
+    let mut hand_in = HandIn { name: clean_name(&typed), student: clean_name(&student), receipt, ..work.get() };
     let steps = || files.lesson.steps.iter().zip(marks);
     let seed = files.lesson.has_student_seeds().then(|| hand_in.seed_in(&files.lesson));
     for (index, (step, mark)) in steps().enumerate() {
@@ -45,7 +50,9 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
         let json = json.clone();
         use_task(json.clone(), async move { Ok(Route::Grades(Some(pack(&json).await?)).href()) })
     };
-    let (has_name, is_name_fixed) = (!hand_in.name.is_empty(), files.lesson.has_student_seeds());
+    let has_name = !hand_in.name.is_empty() && !(is_assigned && plain_id(&hand_in.student).is_empty());
+    let (is_name_fixed, is_id_fixed) = (seed.is_some() && !is_assigned, seed.is_some() && is_assigned);
+    let has_rules = files.lesson.steps.iter().filter_map(Step::level).any(|level| level.repair.is_some());
     let onsubmit = {
         let (work, name, student) = (work.clone(), hand_in.name.clone(), hand_in.student.clone());
         let file = format!("{}-{}.json", files.file_stem(), name.replace(|c: char| !c.is_alphanumeric(), "-"));
@@ -56,19 +63,20 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
             crate::platform::browser::save_text(&file, &json);
         }
     };
-    let oninput = set_state(&student).reform(field_value);
     html! {
         <Modal title={t!("hand-in")} on_close={on_close.clone()}>
             <div class="share">
-                <p>{ t!("hand-in-about") }</p>
+                <p>{ if is_assigned { t!("hand-in-about-assignment") } else { t!("hand-in-about") } }</p>
                 if work.is_unsaved() { <p class="lost-ink">{ t!("hand-in-unsaved") }</p> }
                 <ul class="work">{ for steps().map(|(step, mark)| row(files, step, mark, hand_in.steps.get(step.id()))) }</ul>
+                if has_rules && is_id_fixed { <p>{ t!("hand-in-rules") }</p> }
                 <form class="name-form" {onsubmit}>
                     { name_field(&typed, is_name_fixed) }
-                    <label>{ t!("hand-in-student") }<input name="student-id" maxlength={NAME_MAX.to_string()} value={(*student).clone()} {oninput} /></label>
+                    { id_field(&student, if is_assigned { t!("hand-in-id") } else { t!("hand-in-student") }, is_id_fixed) }
                     <button class="btn primary" data-action="download-hand-in" disabled={!has_name}>{ draw_icon("download") }{ t!("hand-in-download") }</button>
                 </form>
                 if is_name_fixed { <p>{ t!("hand-in-name-fixed") }</p> }
+                if is_id_fixed { <p>{ t!("hand-in-id-fixed") }</p> }
                 <div class="hand-in-link">{ match link {
                     _ if !has_name => Html::default(),
                     Loaded::Loading => Html::default(),
@@ -85,8 +93,19 @@ fn row(files: &LessonFiles, step: &Step, mark: &StepMark, work: Option<&StepWork
     let has_code = work.is_some_and(|work| work.code.is_some());
     let is_for_grader = step.level().is_some() || step.is_graded();
     let is_call = is_for_grader && work.is_some_and(|work| work.first_answer.is_some());
+    let answer =
+        work.filter(|_| step.level().is_some()).and_then(|it| answer_words(it, Some((&files.lesson, &files.prose))));
+    let lacks_rule = files.lesson.is_assigned()
+        && step.level().is_some_and(|level| level.repair.is_some())
+        && work.is_some_and(|work| work.moves().is_some() && work.rule.is_none());
     let status = match (done, mark.right) {
-        _ if is_call && step.level().is_some() => t!("hand-in-called"),
+        _ if let Some(answer) = answer => {
+            if lacks_rule {
+                t!("hand-in-no-rule", answer = answer)
+            } else {
+                answer
+            }
+        }
         _ if is_call => t!("hand-in-answered"),
         (true, _) if work.is_some_and(|work| work.later_code.is_some()) => t!("hand-in-code-changed"),
         (true, _) if has_code => t!("hand-in-code-solved"),

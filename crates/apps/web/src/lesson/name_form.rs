@@ -1,6 +1,6 @@
-//! The form that asks for a student's name.
+//! The form that asks for a student's name and ID.
 
-use quorum_lesson::{NAME_MAX, clean_name};
+use quorum_lesson::{NAME_MAX, clean_name, plain_id};
 use wasm_bindgen_futures::JsFuture;
 use yew::{Html, Properties, SubmitEvent, UseStateHandle, component, html, use_state};
 
@@ -18,20 +18,32 @@ pub fn name_field(typed: &UseStateHandle<String>, readonly: bool) -> Html {
     }
 }
 
+pub fn id_field(typed: &UseStateHandle<String>, label: String, readonly: bool) -> Html {
+    let oninput = set_state(typed).reform(field_value);
+    html! {
+        <label>{ label }
+            <input name="student-id" autocapitalize="none" spellcheck="false" maxlength={NAME_MAX.to_string()} value={(**typed).clone()} {readonly} {oninput} />
+        </label>
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub struct NameFormProps {
     /// The lesson's ID.
     pub lesson: String,
     pub work: Work,
+    /// Whether it's an assignment, which needs the student's ID too.
+    pub needs_id: bool,
     /// Whether to download the screen and the views of a lesson with a clock while the student types.
     pub downloads_ahead: bool,
 }
 
-/// Asks for the student's name before a lesson in which the name decides the seed.
+/// Asks for the student's name before an assignment, or a lesson in which the name decides the seed.
 #[component]
 pub fn NameForm(props: &NameFormProps) -> Html {
     crate::platform::use_translation();
     let (typed, downloads_ahead) = (use_state(String::new), props.downloads_ahead);
+    let typed_id = use_state(String::new);
     // If that fails, opening them tries again.
     use_task((), async move {
         if downloads_ahead {
@@ -42,14 +54,17 @@ pub fn NameForm(props: &NameFormProps) -> Html {
         Ok(())
     });
     let (work, name) = (props.work.clone(), clean_name(&typed));
-    let disabled = name.is_empty();
+    let id = props.needs_id.then(|| clean_name(&typed_id));
+    let disabled = name.is_empty() || id.as_ref().is_some_and(|id| plain_id(id).is_empty());
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
+        id.iter().for_each(|id| work.set_student(id.clone()));
         work.set_name(name.clone());
     };
     html! {
         <form class="name-form" data-name-for={props.lesson.clone()} {onsubmit}>
             { name_field(&typed, false) }
+            if props.needs_id { { id_field(&typed_id, t!("hand-in-id"), false) } }
             <button class="btn primary" data-action="begin" {disabled}>{ t!("name-begin") }</button>
         </form>
     }

@@ -2,16 +2,20 @@
 
 use std::rc::Rc;
 
+use quorum_lesson::{
+    Lesson, Step,
+    prose::{Block, Inline, Prose},
+};
 use quorum_scene::Text;
-use yew::{Html, Properties, component, html, use_memo, use_state_eq};
+use yew::{ContextProvider, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::print::PrintPage;
 use crate::{
-    files::{LessonFiles, Terms, Work, use_lesson_files, use_work},
+    files::{LessonFiles, Terms, Work, assigned_query, use_lesson_files, use_work},
     game::{GamePage, RevisionSheet, for_review, practice_href},
     lesson::{NameForm, draft_banner, edition_banner, lesson_failed, lesson_loading, notice},
     platform::{Layout, Loaded, Query, on_demand::on_demand, set_state, use_query, use_title, use_translation},
-    teach::check_dialog,
+    teach::{check_dialog, teach_dialog},
     timed::TimedLesson,
     widgets::{
         Styled,
@@ -40,7 +44,7 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
     let files =
         use_memo((props.files.clone(), language), |(files, language)| Some(files.clone()?.in_language(language)));
     match &*files {
-        Some(files) => html! { <LoadedLesson files={files.clone()} run={props.run.clone()} /> },
+        Some(files) => html! { <OnItsTerms files={files.clone()} run={props.run.clone()} /> },
         None => {
             html! { <FetchedLesson id={props.id.clone()} run={props.run.clone()} recorded_step={props.recorded_step.clone()} /> }
         }
@@ -52,7 +56,7 @@ fn FetchedLesson(props: &LessonPageProps) -> Html {
     use_translation();
     let query = use_query();
     match use_lesson_files(&props.id, Query { step: props.recorded_step.clone().or(query.step), ..query }) {
-        Loaded::Ready(files) => html! { <LoadedLesson {files} run={props.run.clone()} /> },
+        Loaded::Ready(files) => html! { <OnItsTerms {files} run={props.run.clone()} /> },
         Loaded::Loading => lesson_loading(),
         Loaded::Failed(why) => lesson_failed(&why),
     }
@@ -62,6 +66,14 @@ fn FetchedLesson(props: &LessonPageProps) -> Html {
 pub struct LoadedLessonProps {
     pub files: LessonFiles,
     pub run: Option<Rc<str>>,
+}
+
+/// An assignment ignores most of its address.
+#[component]
+fn OnItsTerms(LoadedLessonProps { files, run }: &LoadedLessonProps) -> Html {
+    let query = use_query();
+    let (context, run) = if files.lesson.is_assigned() { (assigned_query(&query), None) } else { (query, run.clone()) };
+    html! { <ContextProvider<Query> {context}><LoadedLesson files={files.clone()} {run} /></ContextProvider<Query>> }
 }
 
 /// Shows a lesson in the layout that the address asks for.
@@ -76,20 +88,23 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     let work = use_work(&files);
     use_title(&files.prose.title);
     let is_practice = query.practice && files.lesson.has_practice();
-    let student = (files.lesson.has_student_seeds() && !layout.is_for_show() && !is_practice).then(|| work.get());
+    let (has_seeds, needs_id) = (files.lesson.has_student_seeds(), files.lesson.is_assigned());
+    let student = ((has_seeds || needs_id) && !layout.is_for_show() && !is_practice).then(|| work.get());
     let is_printed = matches!(layout, Layout::Handout | Layout::AnswerKey);
-    let seed = student.as_ref().filter(|_| !is_printed).map(|student| student.seed_in(&files.lesson));
-    let has_hints = Terms::of(&files.lesson, &query).has_hints;
+    let seed = student.as_ref().filter(|_| has_seeds && !is_printed).map(|student| student.seed_in(&files.lesson));
+    let Terms { has_hints, is_assigned, .. } = Terms::of(&files.lesson, &query);
     let prose = use_memo((files.lesson.clone(), files.prose.clone(), seed, has_hints), |(lesson, prose, seed, _)| {
         let mut own = lesson.prose_for(prose, *seed);
         for section in own.sections.iter_mut().filter(|_| !has_hints) {
             (section.hint, section.hints) = Default::default();
         }
+        note_moved_positions(lesson, &mut own);
         own
     });
     let files = LessonFiles { prose, ..files };
     let is_checking = use_state_eq(|| false);
     let check = set_state(&is_checking);
+    let is_teaching = use_state_eq(|| false);
     match (layout, student) {
         (Layout::AnswerKey, _) if files.lesson.student_copy => lesson_failed(&Text::new("print-no-key")),
         (Layout::Handout | Layout::AnswerKey, _) => print_page(files, layout == Layout::AnswerKey),
@@ -100,8 +115,11 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
             page("sheet", code)
         }
         (Layout::Sheet, _) => lesson_failed(&Text::new("takeaway-no-sheet")),
-        (_, Some(student)) if student.name.is_empty() => {
+        (_, Some(student)) if student.name.is_empty() || needs_id && student.student.is_empty() => {
+            let teach = set_state(&is_teaching);
             let about = match () {
+                () if needs_id && has_seeds => t!("name-about-id"),
+                () if needs_id => t!("name-about-assignment"),
                 () if files.is_draft() => t!("name-about-draft"),
                 () if files.lesson.has_variations() || files.lesson.runs_programs() => t!("name-about-problems"),
                 () => t!("name-about"),
@@ -109,8 +127,10 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
             let form = html! {
                 <>
                     // The other problem sets start with a space-time diagram.
-                    <NameForm lesson={files.id.clone()} {work} downloads_ahead={!files.lesson.is_game()} />
+                    <NameForm lesson={files.id.clone()} {work} {needs_id} downloads_ahead={!files.lesson.is_game()} />
                     if files.lesson.has_practice() { <p><a class="btn" href={practice_href(&files.route())} data-practice="">{ t!("practice-first") }</a></p> }
+                    if !is_assigned { <p><button class="btn" data-action="teach" onclick={teach.reform(|_| true)}>{ t!("teach") }</button></p> }
+                    if *is_teaching && !*is_checking { { teach_dialog(Some(files.clone()), None, check.reform(|_| true), teach.reform(|()| false)) } }
                     if files.is_draft() { { draft_banner(&check.reform(|()| true)) } }
                     if *is_checking { { check_dialog(files.bundle.clone(), check.reform(|()| false)) } }
                 </>
@@ -133,6 +153,16 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
             });
             // The editor has a header of its own.
             if layout == Layout::Preview { plain_part("timed", code, None) } else { page("timed", code) }
+        }
+    }
+}
+
+/// In an assignment from a game, a level's story isn't exactly about the student's own position.
+fn note_moved_positions(lesson: &Lesson, prose: &mut Prose) {
+    let levels = lesson.steps.iter().filter_map(Step::level).filter(|_| lesson.assignment.is_some());
+    for level in levels.filter(|level| level.reasons.is_empty() && !level.variations.is_empty()) {
+        if let Some(section) = prose.sections.iter_mut().find(|section| section.id == level.id) {
+            section.body.push(Block::Paragraph(vec![Inline::Text(t!("assigned-position"))]));
         }
     }
 }

@@ -35,7 +35,11 @@ pub fn PackedPage(props: &PackedPageProps) -> Html {
     match (files, props.run.clone()) {
         (Loaded::Loading, _) => lesson_loading(),
         (Loaded::Failed(why), _) => lesson_failed(&why),
-        (Loaded::Ready(files), None) => html! { <LessonPage id={files.id.clone()} files={files.clone()} /> },
-        (Loaded::Ready(files), Some(run)) => shared_page("packed", Some(files.id.clone()), Some(files), run),
+        (Loaded::Ready(files), run) if run.is_none() || files.lesson.is_assigned() => {
+            html! { <LessonPage id={files.id.clone()} files={files.clone()} /> }
+        }
+        (Loaded::Ready(files), run) => {
+            shared_page("packed", Some(files.id.clone()), Some(files), run.unwrap_or_default())
+        }
     }
 }

@@ -1,5 +1,6 @@
 //! The instructors' tools: the editor, the lesson check, new levels, grading, and the worker that does their work.
 
+mod assign;
 mod check;
 mod dialogs;
 pub mod editor;
@@ -9,9 +10,10 @@ pub mod levels;
 mod menu;
 mod tools;
 
+pub use assign::{Assign, AssignmentFiles};
 pub use check::{check_steps, with_code};
 pub use dialogs::{check_dialog, teach_dialog};
-pub use menu::Assignment;
+pub use menu::LessonLinks;
 pub use tools::Tools;
 use yew::{Html, html};
 

@@ -37,7 +37,7 @@ impl Session {
             Task::Sheet { unseen: Some(id), .. } => Some(Press::Choose(id)),
             Task::Sheet { .. } => return self.next_on_sheet(),
             Task::Tour { .. } => self.open.shown.as_ref().map(|(_, at)| Press::Seek(at + 1)),
-            Task::Exam { .. } | Task::Won { .. } | Task::Called { .. } => match self.step() {
+            Task::Exam { .. } | Task::Won { .. } | Task::Called { .. } | Task::Rule { .. } => match self.step() {
                 BoardStep::Exam(exam) => Some(Press::Choose(exam.right.clone())),
                 _ => None,
             },

@@ -74,6 +74,7 @@ impl Session {
         if let Some(id) = self.last_option().filter(|_| saved.has_seen_last_option).cloned() {
             self.note_try(&id, false);
         }
+        self.keep_rule(&saved.tables);
         let mut presses = Vec::new();
         for (level, table) in saved.tables.into_iter().enumerate() {
             let decided = table.into_iter().enumerate().filter_map(|(case, choice)| Some((case, choice?)));
@@ -97,8 +98,8 @@ impl Session {
         match told {
             Some(Told::Hint) => self.handle(Press::Hint),
             Some(Told::SecondHint) => (0..2).for_each(|_| self.handle(Press::Hint)),
-            Some(Told::WrongCall) => self.open.advice = Some(Advice::WrongCall),
-            None => {}
+            Some(Told::WrongCall) if self.assigned.is_none() => self.open.advice = Some(Advice::WrongCall),
+            Some(Told::WrongCall) | None => {}
         }
         let Some(at) = shown_at else { return };
         // That run is what happens without the server that stops the learner.

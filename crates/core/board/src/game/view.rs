@@ -26,6 +26,7 @@ pub fn screen(session: &Session) -> Screen {
     let is_done = match &task {
         Task::Play { .. } | Task::Point { .. } | Task::Reason { .. } => false,
         Task::Won { .. } | Task::Called { .. } => true,
+        Task::Rule { answer, .. } => answer.is_some(),
         Task::Write { .. } => session.has_written(),
         Task::Tour { .. } => replay.as_ref().is_none_or(|replay| replay.at == replay.of),
         Task::Repair { unseen, .. } | Task::Sheet { unseen, .. } => has_held && unseen.is_none(),
@@ -94,6 +95,9 @@ fn level_task(session: &Session, level: &Level) -> Task {
     if !attempt.is_won && blocker.is_none() {
         return Task::Play { miss: attempt.miss, is_over: attempt.outcomes == 0, advice: advice.clone() };
     }
+    if let Some(task) = session.rule_task() {
+        return task;
+    }
     let repair = level.repair.as_ref().and_then(|repair| Some((repair, session.game.option(&repair.right)?.0)));
     let Some((repair, rule)) = repair else { return Task::Won { is_gold, blocker: *blocker } };
     if repair.table.is_some() {
@@ -144,6 +148,9 @@ fn rules(session: &Session) -> Vec<RuleView> {
         None => game.options_at(open.index),
     };
     let last = game.options_at(game.steps.len());
+    // An assignment doesn't know how its repairs end.
+    let has_repairs = || game.steps.iter().filter_map(BoardStep::level).any(|level| level.repair.is_some());
+    let is_last_known = session.assigned.is_none() || !has_repairs();
     let mut views = Vec::new();
     for rule in game.rules() {
         let since = game.steps.iter().position(|step| rule.since.as_deref() == Some(step.id()));
@@ -158,13 +165,14 @@ fn rules(session: &Session) -> Vec<RuleView> {
             table.filter(|level| if is_blank { !open.has_held() } else { *level == open.index && option.is_none() });
         let is_offered = |option: &&RuleOption| is_blank && table.is_none() && !option.early;
         let choices = rule.options.iter().filter(is_offered).map(|option| option.id.clone());
-        if since.is_none_or(|since| since <= open.index) {
+        if rule.since.is_none() || since.is_some_and(|since| since <= open.index) {
             views.push(RuleView {
                 id: rule.id.clone(),
                 option: option.cloned(),
                 choices: choices.collect(),
                 table,
-                is_earned: option.is_none_or(|id| last.contains(id))
+                is_earned: is_last_known
+                    && option.is_none_or(|id| last.contains(id))
                     && table.is_none()
                     && (open.has_held() || !is_blank),
                 is_new: since == Some(open.index),

@@ -12,7 +12,7 @@ const FAILURES_FOR_GOLD: u8 = 2;
 impl Session {
     /// Whether the learner has won the open level, and it has a table.
     pub(super) fn is_writing(&self) -> bool {
-        self.game.table(self.open.index).is_some() && self.is_won()
+        self.assigned.is_none() && self.game.table(self.open.index).is_some() && self.is_won()
     }
 
     /// The table of the level with this index, once all of its cases are decided.

@@ -97,7 +97,7 @@ impl Lesson {
             if self.steps.iter().any(|step| step.id() == sheet.id) {
                 return Err(LessonFault::new("sheet.id", Text::new("json-id-taken").with("id", sheet.id.as_str())));
             }
-            check_shape(&BoardStep::Sheet(sheet.clone()), "sheet")?;
+            check_shape(&BoardStep::Sheet(sheet.clone()), "sheet", false)?;
         }
         if let Some(revision) = &self.revision {
             if self.sheet_id() == Some(REVISION_SECTION) || self.steps.iter().any(|it| it.id() == REVISION_SECTION) {
@@ -113,8 +113,8 @@ impl Lesson {
     }
 }
 
-/// Checks a step's IDs and limits.
-pub(super) fn check_shape(step: &BoardStep, place: &str) -> CheckResult {
+/// Checks a step's IDs and limits. In an assignment's file for students, a table has no answers.
+pub(super) fn check_shape(step: &BoardStep, place: &str, is_assigned: bool) -> CheckResult {
     let at = |name: &str| format!("{place}.{name}");
     let ExpectedSection { misses, notes, answers, .. } = words(step);
     let check = |name, count, ids: &[String]| check_ids(&at(name), ".id", count, ids.iter().map(String::as_str));
@@ -130,8 +130,9 @@ pub(super) fn check_shape(step: &BoardStep, place: &str) -> CheckResult {
                 check_attacks(&at("repair.attacks"), &repair.attacks)?;
             }
             if let Some((_, table)) = level.table() {
-                check("repair.attacks", 1..=ASIDES_MAX, &notes)?;
-                check_table(&at("repair.table"), table)?;
+                let answers_min = usize::from(!is_assigned);
+                check("repair.attacks", answers_min..=ASIDES_MAX, &notes)?;
+                check_table(&at("repair.table"), table, answers_min)?;
                 check_ids(&at("repair.table"), "", 1..=OPTIONS_MAX, answers.iter().map(String::as_str))
                     .map_err(|fault| LessonFault { place: at("repair.table"), ..fault })?;
             }
@@ -167,7 +168,7 @@ pub(super) fn check_shape(step: &BoardStep, place: &str) -> CheckResult {
     }
 }
 
-fn check_table(place: &str, table: &RuleTable) -> CheckResult {
+fn check_table(place: &str, table: &RuleTable, holds_min: usize) -> CheckResult {
     check_count(&format!("{place}.rows"), 1, ANSWERS_MAX, table.rows.len())?;
     check_count(&format!("{place}.columns"), 0, COLUMNS_MAX, table.columns.len())?;
     check_count(&format!("{place}.choices"), 2, CHOICES_MAX, table.choices.len())?;
@@ -175,7 +176,7 @@ fn check_table(place: &str, table: &RuleTable) -> CheckResult {
         let problem = Text::new("table-too-large").with("cases", table.cases()).with("choices", table.choices.len());
         return Err(LessonFault::new(place, problem.with("max", RULES_MAX)));
     }
-    check_count(&format!("{place}.holds"), 1, OPTIONS_MAX, table.holds.values().map(Vec::len).sum())
+    check_count(&format!("{place}.holds"), holds_min, OPTIONS_MAX, table.holds.values().map(Vec::len).sum())
 }
 
 fn check_attacks(place: &str, attacks: &[Challenge]) -> CheckResult {

@@ -33,7 +33,12 @@ impl Step {
         self.repair().map_or(&[], |repair| &repair.bugs)
     }
 
-    /// Whether students get different tasks in this step.
+    /// Whether two students can get different tasks in this step.
+    pub fn is_personal(&self) -> bool {
+        self.has_variations() || self.frame.any_seed || self.repair().is_some()
+    }
+
+    /// Whether students get different variations of this step.
     pub fn has_variations(&self) -> bool {
         !self.frame.variations.is_empty() || self.level().is_some_and(|level| !level.variations.is_empty())
     }

@@ -160,7 +160,7 @@ impl Splitter {
 }
 
 /// The level and the text, if the line is a heading. Only a title needs the space, because `#1` can begin a sentence.
-fn heading(line: &str) -> Option<(usize, &str)> {
+pub(super) fn heading(line: &str) -> Option<(usize, &str)> {
     let line = if line.starts_with("    ") { line } else { line.trim_start_matches(' ') };
     let text = line.trim_start_matches('#');
     let level = line.len() - text.len();

@@ -18,6 +18,18 @@ impl GradedFile {
         self.grade.iter().flat_map(|grade| &grade.steps).map(StepGrade::hundredths).sum()
     }
 
+    /// Whether it was graded with an assignment's key.
+    pub fn is_assigned(&self) -> bool {
+        self.grade.as_ref().is_ok_and(|grade| grade.handed_in_ms.is_some())
+    }
+
+    /// Of one student's files, the one with the highest rank counts. In an assignment, that doesn't depend on the points,
+    /// or a student could send one file for each answer.
+    pub fn rank(&self) -> Option<u64> {
+        let grade = self.grade.as_ref().ok()?;
+        Some(grade.handed_in_ms.unwrap_or(self.hundredths() as u64))
+    }
+
     /// The points with partial credit, as the table shows them: `2` or `1.75`.
     pub fn score(&self) -> String {
         decimal(self.hundredths())

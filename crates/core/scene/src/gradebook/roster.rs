@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use quorum_kernel::Text;
+pub(super) use quorum_lesson::plain_id;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -106,11 +107,6 @@ pub(super) struct RosterIndex<'a> {
     pub names: NameIndex,
     canvas_ids: BTreeMap<&'a str, usize>,
     ids: BTreeMap<String, Vec<usize>>,
-}
-
-/// An ID without case, and without the leading zeros that spreadsheets drop.
-pub(super) fn plain_id(id: &str) -> String {
-    id.trim_start_matches('0').to_lowercase()
 }
 
 impl<'a> RosterIndex<'a> {

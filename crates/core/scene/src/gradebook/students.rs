@@ -18,7 +18,7 @@ const NAMED_MAX: usize = 5;
 
 /// One student's result, or a file that can't be traced to a student.
 pub struct Student<'a> {
-    /// The file with the most points.
+    /// The file that counts: the last one of an assignment, and otherwise the one with the most points.
     pub best: &'a GradedFile,
     /// What the instructor should know about it.
     pub notes: Vec<String>,
@@ -38,9 +38,7 @@ enum Identity<'a> {
 /// One entry per student. Its notes are only those that depend on other files.
 pub(super) fn students<'a>(files: &'a [GradedFile]) -> Vec<Student<'a>> {
     let groups = groups(files);
-    let best = |files: &[&'a GradedFile]| {
-        *files.iter().max_by_key(|graded| (graded.hundredths(), graded.grade.is_ok())).expect("it has a file")
-    };
+    let best = |files: &[&'a GradedFile]| *files.iter().max_by_key(|graded| graded.rank()).expect("it has a file");
     let grades = || groups.iter().flat_map(|(_, files)| &best(files).grade);
     let names = count(grades().map(|grade| words(&grade.name)));
     let ids = count(grades().map(|grade| plain_id(&grade.student)));
@@ -70,7 +68,8 @@ pub(super) fn students<'a>(files: &'a [GradedFile]) -> Vec<Student<'a>> {
 fn about_others(best: &GradedFile, files: &[&GradedFile]) -> Vec<Text> {
     let others = || files.iter().filter(|other| !std::ptr::eq(**other, best)).take(NAMED_MAX);
     let paths: Arg = others().map(|other| other.file.as_str()).collect();
-    let mut notes = Vec::from_iter((files.len() > 1).then(|| Text::new("grades-other-files").with("files", paths)));
+    let id = if best.is_assigned() { "grades-earlier-files" } else { "grades-other-files" };
+    let mut notes = Vec::from_iter((files.len() > 1).then(|| Text::new(id).with("files", paths)));
     for other in others() {
         let Err(why) = &other.grade else { continue };
         notes.push(Text::new("grades-unreadable").with("file", other.file.as_str()).with("why", why.clone()));
@@ -93,6 +92,7 @@ fn groups(files: &[GradedFile]) -> Vec<Group<'_>> {
         ids.entry(words(&grade.name)).or_default().insert(grade.student.to_lowercase());
     }
     let id_of = |grade: &Grade| match ids.get(&words(&grade.name)) {
+        _ if grade.handed_in_ms.is_some() => Some(plain_id(&grade.student)),
         _ if !grade.student.is_empty() => Some(grade.student.to_lowercase()),
         only => only.filter(|ids| ids.len() == 1)?.first().cloned(),
     };

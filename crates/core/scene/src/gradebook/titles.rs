@@ -1,9 +1,9 @@
 //! The editor makes up IDs such as `lesson-0084bba3` and `puzzle-1`, which its authors never see. They get their titles instead.
-//! So do the steps of a game. Any other ID stays, because scripts read it.
+//! So do the steps of a game and of an assignment. Any other ID stays, because scripts read it.
 
-use quorum_kernel::Arg;
+use quorum_kernel::{Arg, Text};
 use quorum_lesson::{
-    Lesson, Step, StepGrade,
+    Lesson, StepGrade,
     prose::{Prose, plain},
 };
 
@@ -24,8 +24,11 @@ pub fn file_stem(id: &str, title: &str) -> String {
 }
 
 /// What a table calls the step with this index.
-pub fn step_title(index: usize, step: &Step, prose: &Prose) -> String {
-    let is_hidden = step.on_board().is_some() || ["puzzle", step.kind()].iter().any(|it| is_generated(step.id(), it));
+pub fn step_title(lesson: &Lesson, index: usize, prose: &Prose) -> String {
+    let step = &lesson.steps[index];
+    let is_hidden = lesson.assignment.is_some()
+        || step.on_board().is_some()
+        || ["puzzle", step.kind()].iter().any(|it| is_generated(step.id(), it));
     match prose.section(step.id()).filter(|section| is_hidden && !section.title.is_empty()) {
         // Steps often have the same title.
         Some(section) => format!("{}. {}", index + 1, section.title),
@@ -40,12 +43,12 @@ pub fn with_titles(lesson: &Lesson, prose: Option<&Prose>, files: &[GradedFile])
         titled.steps[*index].make_impossible();
     }
     let Some(prose) = prose else { return (titled, files) };
-    if is_generated(&lesson.id, "lesson") && !prose.title.is_empty() {
+    if (is_generated(&lesson.id, "lesson") || lesson.is_key()) && !prose.title.is_empty() {
         titled.id.clone_from(&prose.title);
     }
     let options = lesson.sheet_id().and_then(|id| prose.section(id)?.question.as_ref());
     for (index, step) in lesson.steps.iter().enumerate() {
-        let title = step_title(index, step, prose);
+        let title = step_title(lesson, index, prose);
         let question = prose.section(step.id()).and_then(|section| section.question.as_ref());
         for grade in files.iter_mut().flat_map(|graded| &mut graded.grade) {
             let compared = grade.code.iter_mut().chain(&mut grade.long_runs).map(|(id, _)| id);
@@ -57,14 +60,30 @@ pub fn with_titles(lesson: &Lesson, prose: Option<&Prose>, files: &[GradedFile])
             {
                 *answer = plain(&choice.text);
             }
-            if let Some(StepGrade::NotSolved(why)) = grade.steps.get_mut(index) {
-                for (_, arg) in why.args.iter_mut().filter(|(name, _)| name == "given" || name == "right") {
-                    let option = if let Arg::Data(id) = arg { options.and_then(|it| it.choice(id)) } else { None };
-                    option.into_iter().for_each(|option| *arg = Arg::Data(plain(&option.text)));
-                }
-            }
         }
         titled.steps[index].frame.id = title;
     }
+    for result in files.iter_mut().flat_map(|graded| &mut graded.grade).flat_map(|grade| &mut grade.steps) {
+        let StepGrade::NotSolved(why) = result else { continue };
+        for (_, arg) in why.args.iter_mut().filter(|(name, _)| name == "given" || name == "right") {
+            let option = if let Arg::Data(id) = arg { options.and_then(|it| it.choice(id)) } else { None };
+            option.into_iter().for_each(|option| *arg = Arg::Data(plain(&option.text)));
+        }
+    }
     (titled, files)
+}
+
+/// The title of each step in an assignment's key, and what it's worth.
+pub fn assignment_points(key: &Lesson, prose: &Prose) -> Vec<(String, Text)> {
+    let worth = |index: usize| {
+        let has_rule = key.graded_rules().any(|(level, _)| level == index);
+        Text::new(match (key.earns_point(index), has_rule) {
+            (true, true) => "assign-point-and-rule",
+            (true, false) if key.steps[index].is_personal() => "assign-point-own",
+            (true, false) => "assign-point",
+            (false, true) => "assign-rule",
+            (false, false) => "assign-no-point",
+        })
+    };
+    (0..key.steps.len()).map(|index| (step_title(key, index, prose), worth(index))).collect()
 }

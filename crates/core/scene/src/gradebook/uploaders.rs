@@ -7,7 +7,7 @@ use quorum_kernel::{CompactCollect, Text};
 use super::{
     graded_file::GradedFile,
     names::{Name, NameIndex, is_other_script},
-    roster::{Roster, RosterIndex},
+    roster::RosterIndex,
 };
 
 /// The student's name and ID, and the file's ID, in a name from Canvas: `lovelaceada_LATE_1815_93211_my-lesson.json`.
@@ -59,13 +59,6 @@ pub(super) fn uploader_name<'a>(file: &'a str, canvas_id: Option<&str>) -> Optio
     }
 }
 
-/// Takes the grade from each file that has another name in it than that of its uploader in Canvas or Moodle.
-pub fn refuse_classmates_files(files: &mut [GradedFile], roster: Option<&Roster>) {
-    for (index, why) in refusals(files, roster.map(RosterIndex::new).as_ref()).unwrap_or_default() {
-        files[index].grade = Err(why);
-    }
-}
-
 /// The index of each file that isn't its uploader's, with the reason. `None` if that's true of all files from several
 /// uploaders, because the paths then name groups, or the grading is anonymous.
 pub(super) fn refusals(files: &[GradedFile], roster: Option<&RosterIndex<'_>>) -> Option<Vec<(usize, Text)>> {
@@ -83,7 +76,7 @@ pub(super) fn refusals(files: &[GradedFile], roster: Option<&RosterIndex<'_>>) -
             || member.is_some_and(|(roster, at)| {
                 let has_id = |id: &str| roster.with_id(id) == [at];
                 let is_translated = is_other_script(&grade.name, uploader) && class.find(&typed).is_empty();
-                has_id(&grade.name) || is_translated && has_id(&grade.student)
+                has_id(&grade.name) || (is_translated || graded.is_assigned()) && has_id(&grade.student)
             });
         has_own |= is_own;
         if !is_own {

@@ -213,6 +213,7 @@ node-searched-part = searched all runs of up to { $depth } events, and stopped a
 node-searched-shortest = the shortest run that fails has { $events } events
 node-no-such-test = there’s no test “{ $id }” for this contract and number of servers. Choose from { $known }
 node-fails = The test “{ $test }” fails: { $why }.
+node-published = Most of this code is a solution that’s published with the lab, so it earns nothing.
 node-too-slow = The code was still running after two minutes, so it wasn’t graded. Test it on its own.
 
 ## The lesson check

@@ -211,6 +211,7 @@ node-searched-part = 已搜索不超过 { $depth } 个事件的所有运行，�
 node-searched-shortest = 最短的失败运行有 { $events } 个事件
 node-no-such-test = 对于这种约定和服务器数量，没有名为“{ $id }”的测试。可用的测试：{ $known }
 node-fails = 测试“{ $test }”未通过：{ $why }。
+node-published = 这份代码大部分与本实验公开的参考答案相同，所以不得分。
 
 # The lesson check
 node-check-required = 这个步骤需要一个“{ $field }”文件

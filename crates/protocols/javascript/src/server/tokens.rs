@@ -31,6 +31,10 @@ impl Token<'_> {
         self.text.starts_with(|c: char| is_in_word(c) && !c.is_ascii_digit()) && !self.is_property && !self.is(RESERVED)
     }
 
+    pub fn is_keyword(&self) -> bool {
+        self.is(RESERVED)
+    }
+
     pub fn end(&self) -> usize {
         self.start + self.text.len()
     }

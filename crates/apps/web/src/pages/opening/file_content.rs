@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_kernel::{Arg, Text};
-use quorum_lesson::{BoardRun, Bundle, HandIn, ProgressFile, misnamed};
+use quorum_lesson::{BoardRun, Bundle, HandIn, ProgressFile, assignment::sealed_payload, misnamed};
 use quorum_scene::{Command, LessonSource, RECORDING_BYTES_MAX, recorded_lesson, saved::strict_json};
 
 use crate::{
@@ -23,6 +23,8 @@ pub enum FileContent {
         json: String,
     },
     Lesson(LessonFiles),
+    /// An assignment's file for students, with the payload of its link.
+    Assignment(String),
     HandIns(Vec<HandInFile>),
     Progress(ProgressFile),
     History(GivenFile),
@@ -40,6 +42,15 @@ impl From<Text> for Refusal {
 /// Returns the path of the main file, and the content. A separate engine opens the content first, so that a broken file
 /// doesn't close the current run.
 pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(String, FileContent), Refusal> {
+    if let [file @ GivenFile { text: Ok(text), .. }] = files
+        && let Some(payload) = sealed_payload(text)
+    {
+        if is_grading {
+            return Err(refusal(file, Text::new("grades-not-the-key").into()).into());
+        }
+        LessonFiles::unpack(&payload, LessonOrigin::File).await.map_err(|why| refusal(file, why.into()))?;
+        return Ok((file.path.clone(), FileContent::Assignment(payload)));
+    }
     if let [GivenFile { path, text: Ok(text), is_too_long: false, .. }] = files
         && !is_grading
     {

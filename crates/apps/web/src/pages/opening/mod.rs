@@ -2,6 +2,7 @@
 //! file can't be opened, the page says why and the current run stays open.
 
 mod file_content;
+mod keys;
 mod open;
 mod roster;
 mod state;
@@ -19,7 +20,7 @@ use yew::{
 pub use self::state::Outcome;
 use self::{
     open::open_files,
-    state::{LATEST, Opening, latest},
+    state::{LATEST, Opening, keep_class, latest},
 };
 use crate::{
     files::OpenedFiles,
@@ -96,6 +97,8 @@ pub fn use_files(route: &Route) -> Files {
             closed.set(latest());
         }
     });
+    let class = (Rc::as_ptr(&opened.hand_ins), opened.count, opened.roster.clone());
+    use_effect_with(class, |_| keep_class());
     use_drop(open.clone(), dragging.clone());
     Files { opened, outcome, dragging: *dragging, open, clear_hand_ins }
 }

@@ -3,21 +3,40 @@
 use std::rc::Rc;
 
 use quorum_kernel::CompactSort;
+use quorum_lesson::assignment::key_file;
 use yew::Callback;
 
 use super::{
     file_content::{FILE_MAX, FileContent, Refusal, read_content},
+    keys::take_keys,
     roster::take_roster,
     state::{LATEST, Opening, Outcome, latest},
 };
 use crate::{
-    files::{KeptRun, OpenedFiles, import_progress},
+    files::{KeptRun, OpenedFiles, import_progress, save_key},
     platform::{Route, browser::GivenFile, convert_encodings, site},
     timed::recorded_step,
 };
 
 pub async fn open_files(Opening { opened, outcome, is_grading }: Opening, mut files: Vec<GivenFile>) {
     convert_encodings(&mut files, FILE_MAX).await;
+    let keys = match take_keys(&mut files) {
+        Ok(keys) => keys,
+        Err(why) => return outcome.set(Some(Outcome::Refused(why, None))),
+    };
+    if let Some(last) = keys.last() {
+        keys.iter().for_each(save_key);
+        let name = key_file(&last.id);
+        LATEST.with_borrow_mut(|latest| {
+            latest.count += 1;
+            latest.lessons.extend(keys);
+        });
+        opened.set(latest());
+        if files.is_empty() {
+            outcome.set(Some(Outcome::Opened(name)));
+            return site::navigate(&Route::Grades(None).href());
+        }
+    }
     match take_roster(&mut files, is_grading).await {
         Ok(None) => {}
         Ok(Some((name, roster))) => {
@@ -73,6 +92,7 @@ fn add(mut opened: OpenedFiles, file: &str, content: FileContent) -> (OpenedFile
             opened.lessons.push(files);
             route
         }
+        FileContent::Assignment(lesson) => Route::Packed { lesson, run: None },
         FileContent::HandIns(files) => {
             let all = Rc::make_mut(&mut opened.hand_ins);
             all.extend(files);

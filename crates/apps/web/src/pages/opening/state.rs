@@ -6,11 +6,28 @@ use quorum_kernel::Text;
 use quorum_lesson::Bundle;
 use yew::{Callback, UseStateHandle};
 
-use crate::files::OpenedFiles;
+use crate::{files::OpenedFiles, platform::browser::tab_storage};
 
 thread_local! {
     /// Reading a file takes time. Its content is added to this state, which may have changed in the meantime.
-    pub static LATEST: RefCell<OpenedFiles> = RefCell::default();
+    pub static LATEST: RefCell<OpenedFiles> = RefCell::new(kept_class().unwrap_or_default());
+}
+
+/// Where the tab keeps the hand-ins and the roster, so that the grades survive a reload.
+const CLASS_KEY: &str = "quorum.class";
+
+fn kept_class() -> Option<OpenedFiles> {
+    let (hand_ins, roster) = serde_json::from_str(&tab_storage()?.get_item(CLASS_KEY).ok()??).ok()?;
+    Some(OpenedFiles { hand_ins, roster, ..OpenedFiles::default() })
+}
+
+/// A class that's too large for the tab's storage has to be dropped on the page again.
+pub fn keep_class() {
+    let (OpenedFiles { hand_ins, roster, .. }, Some(storage)) = (latest(), tab_storage()) else { return };
+    let _denied = storage.remove_item(CLASS_KEY);
+    if !hand_ins.is_empty() || roster.is_some() {
+        let _full = storage.set_item(CLASS_KEY, &serde_json::to_string(&(hand_ins, roster)).unwrap_or_default());
+    }
 }
 
 pub fn latest() -> OpenedFiles {

@@ -21,7 +21,7 @@ use super::{
 use crate::{
     files::{LessonFiles, LessonOrigin},
     platform::{Loaded, Route, set_state, site, use_query, use_task, use_translation},
-    teach::{Assignment, download_button},
+    teach::{Assign, LessonLinks, download_button},
     widgets::{Header, Modal, StorageRisk},
 };
 
@@ -112,8 +112,10 @@ fn assign_dialog(editor: &Editor, files: Option<&LessonFiles>, passes: bool, on_
         <Modal title={t!("teach-assign")} {on_close}>
             <div class="share">
                 if !passes { <p class="lost-ink">{ t!("editor-unchecked") }</p> }
-                if let Some(files) = files { <Assignment files={files.clone()} step={editor.step().map(|step| draft.step_id(step))} /> }
-                <p>{ t!("editor-no-points") }{ " " }{ t!("editor-keep") }</p>
+                if let Some(files) = files {
+                    <Assign files={files.clone()} />
+                    <LessonLinks files={files.clone()} step={editor.step().map(|step| draft.step_id(step))} />
+                }
                 <h3>{ t!("editor-folder", id = draft.id()) }</h3>
                 <p class="line">{ for folder.map(|(name, text)| download_button("download-file", name.clone(), name, text)) }</p>
                 <p class="line">

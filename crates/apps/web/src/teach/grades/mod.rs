@@ -1,7 +1,9 @@
 //! The page that grades hand-ins. It gives the same results as `quorum lesson grade`.
 
+mod assignments;
 mod import;
 mod lesson_link;
+mod receipt;
 mod work;
 
 use std::{cell::RefCell, rc::Rc};
@@ -16,13 +18,15 @@ use quorum_scene::{
 use yew::{Callback, Html, Properties, component, html, use_state};
 
 use crate::{
-    files::{LessonFiles, LessonOrigin, OpenedFiles},
+    files::{LessonFiles, LessonOrigin, OpenedFiles, load_key},
     platform::{Loaded, join_all, set_state, use_task, use_title, use_translation},
     teach::{Tools, download_button, progress_bar, with_code},
-    widgets::{FilePicker, Header, when_loaded},
+    widgets::{FilePicker, Header, alert, when_loaded},
 };
+use assignments::Assignments;
 use import::{assignment_field, remarks};
 use lesson_link::LessonLink;
+use receipt::{own_hand_in, receipt};
 pub use work::LevelWork;
 use work::{ShownWork, WorkDialog};
 
@@ -58,6 +62,8 @@ pub fn GradesPage(props: &GradesPageProps) -> Html {
     let all = grade_all(props.opened.clone(), language, move |n| progress.set(n));
     let grades = use_task((props.opened.count, count, *links), all);
     let needs_lesson = matches!(&grades, Loaded::Failed(why) if why.id == "grades-no-lesson");
+    let needs_key = matches!(&grades, Loaded::Failed(why) if why.id == "grades-no-key");
+    let own = needs_key.then(|| own_hand_in(&props.opened.hand_ins)).flatten();
     let running = if *done == 0 { t!("grades-running") } else { t!("grades-progress", n = *done, of = count) };
     let show = set_state(&shown);
     let assignment = use_state(|| None::<String>);
@@ -72,7 +78,7 @@ pub fn GradesPage(props: &GradesPageProps) -> Html {
         <div class="notice">
             <Header />
             <main class="grades share">
-                <h1>{ t!("grades-title") }</h1>
+                if let Some(hand_in) = &own { { receipt(hand_in) }<h2>{ t!("instructors") }</h2> } else { <h1>{ t!("grades-title") }</h1> }
                 <p>{ t!("grades-about") }</p>
                 <p data-import="roster">{ roster }</p>
                 <p class="line">
@@ -83,6 +89,7 @@ pub fn GradesPage(props: &GradesPageProps) -> Html {
                     { when_loaded(&grades, running, |books| all_results(books, &props.opened, assignment.as_deref(), &on_choose, &show)) }
                     { progress_bar(&grades, (*done > 0).then(|| *done as f64 / count as f64)) }
                 }
+                if count == 0 { <Assignments key={props.opened.count} /> }
                 if needs_lesson { <LessonLink on_open={move |()| links.set(*links + 1)} /> }
             </main>
             if let Some(shown) = (*shown).clone() { <WorkDialog {shown} watch={props.watch.clone()} on_close={show.reform(|()| None)} /> }
@@ -104,8 +111,13 @@ async fn grade_all(
         });
         return Err(first.unwrap_or_else(|| Text::new("hand-in-none")));
     };
-    let lesson = match opened.lesson(&id) {
-        Some(files) => files.clone(),
+    let hand_ins = opened.hand_ins.iter().filter_map(|(_, json)| HandIn::parse(json.as_ref().ok()?).ok());
+    let needs_key = hand_ins
+        .filter(|it| it.lesson == id)
+        .try_fold(None, |_, it| it.receipt.is_some().then(|| Some(it.needs_key())));
+    let lesson = match load_key(&id).or_else(|| opened.lesson(&id).cloned()) {
+        Some(files) => files,
+        None if let Some(why) = needs_key.flatten() => return Err(Text::new("grades-no-key").with("why", why)),
         None => LessonFiles::fetch(&id, &language)
             .await
             .map_err(|_| Text::new("grades-no-lesson").with("lesson", id.as_str()))?,
@@ -114,7 +126,7 @@ async fn grade_all(
     let has_answers = |step: &Step| {
         step.level().is_some_and(|level| !level.reasons.is_empty()) || step.kind() == "turn" && step.is_graded()
     };
-    if lesson.lesson.student_copy && lesson.lesson.steps.iter().any(has_answers) {
+    if lesson.lesson.is_assigned() || lesson.lesson.student_copy && lesson.lesson.steps.iter().any(has_answers) {
         return Err(Text::new("grades-only-copy").with("lesson", id));
     }
     let protocol = Lesson::parse_outline(&lesson.bundle.json).map(|lesson| lesson.scenario.protocol);
@@ -177,6 +189,9 @@ fn all_results(
     show: &Callback<Option<ShownWork>>,
 ) -> Html {
     let roster = opened.roster.as_ref().map(|(_, roster)| &**roster);
+    if let Some(Err(why)) = roster.map(|roster| roster.check_encoding(books.iter().flat_map(|book| &book.files))) {
+        return alert(&why);
+    }
     let assignment = roster.and_then(|roster| match chosen {
         Some(title) => roster.assignments.iter().find(|assignment| assignment.title == title),
         None => {
@@ -214,10 +229,12 @@ fn results(
     let draw_row = |(graded, cells): &(&GradedFile, Vec<String>)| {
         let source = files.element_offset(graded).map_or(0, |at| sources[at]);
         let (hand_ins, lesson) = (opened.hand_ins.clone(), lesson.clone());
-        let open = show.reform(move |step: usize| {
+        let open = show.reform(move |result: usize| {
+            let mut steps = (0..lesson.lesson.steps.len()).chain(lesson.lesson.graded_rules().map(|(level, _)| level));
+            let step = steps.nth(result)?;
             let (mut hand_in, own) =
                 (HandIn::parse(hand_ins[source].1.as_ref().ok()?).ok()?, &lesson.lesson.steps[step]);
-            let title = format!("{} · {}", hand_in.name, step_title(step, own, &lesson.prose));
+            let title = format!("{} · {}", hand_in.name, step_title(&lesson.lesson, step, &lesson.prose));
             let work = hand_in.steps.remove(own.id())?;
             let seeded = Rc::new((*lesson.lesson).clone().with_seed(hand_in.seed_in(&lesson.lesson)));
             let files = LessonFiles { lesson: seeded, ..lesson.clone() };
@@ -229,10 +246,15 @@ fn results(
         <>
             <h2 id={heading.clone()}>{ if has_editions { t!("edition-title", title = title, n = edition) } else { title.to_owned() } }</h2>
             <p role="status">
-                { if lesson.is_hosted() { t!("grades-from-site", n = n) } else { t!("grades-from-file", n = n) } }
+                { match () {
+                    () if titled.is_key() => t!("grades-from-key", n = n),
+                    () if lesson.is_hosted() => t!("grades-from-site", n = n),
+                    () => t!("grades-from-file", n = n),
+                } }
                 if n < files.len() { { " " }{ t!("grades-ungraded", n = files.len() - n) } }
-                { " " }{ if book.points() > 0 { t!("grades-evidence") } else { t!("grades-no-points") } }
+                { " " }{ if book.points() > 0 || titled.is_key() { t!("grades-evidence") } else { t!("grades-no-points") } }
             </p>
+            if let Some(caveat) = book.caveat(opened.roster.as_ref().map(|(_, roster)| &**roster)) { <p class="lost-ink" data-caveat="">{ say(&caveat) }</p> }
             <p class="line">
                 { download_button("download-csv", t!("grades-csv"), format!("{stem}-grades.csv"), book.csv()) }
                 { download_button("download-import", t!("grades-import"), format!("{stem}-import.csv"), import.csv.clone()) }
@@ -242,7 +264,7 @@ fn results(
                 <table>
                     <thead><tr>{ for header.iter().map(|title| html! { <th scope="col">{ title }</th> }) }</tr></thead>
                     <tbody>{ for rows.iter().map(draw_row) }</tbody>
-                    <tfoot>{ totals(&rows, header.len(), lesson.lesson.steps.len()) }</tfoot>
+                    <tfoot>{ totals(&rows, header.len(), titled.steps.len() + titled.graded_rules().count()) }</tfoot>
                 </table>
             </div>
         </>
@@ -259,7 +281,7 @@ fn totals(rows: &[(&GradedFile, Vec<String>)], columns: usize, steps: usize) -> 
     html! { <tr><td>{ t!("grades-class") }</td>{ for (1..columns).map(|column| html! { <td>{ cell(column) }</td> }) }</tr> }
 }
 
-/// `open` shows the run or the code of the step with an index.
+/// `open` shows the work behind the result with an index.
 fn row(graded: &GradedFile, cells: &[String], open: &Callback<usize>) -> Html {
     let class = |step: usize| match graded.grade.as_ref().ok()?.steps.get(step)? {
         StepGrade::Solved => Some("solved"),

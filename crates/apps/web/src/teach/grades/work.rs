@@ -5,6 +5,7 @@ use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
     files::LessonFiles,
+    lesson::answer_words,
     platform::{Route, pack, use_task, use_translation},
     widgets::{Modal, draw_code, when_loaded},
 };
@@ -49,6 +50,7 @@ pub fn WorkDialog(props: &WorkDialogProps) -> Html {
             <div class="share">
                 if is_game { { props.watch.emit(level.clone()) } }
                 { when_loaded(&link, t!("shared-loading"), |link| link.as_ref().map(watch).unwrap_or_default()) }
+                if let Some(answer) = answer_words(work, Some((&files.lesson, &files.prose))).filter(|_| work.rule.is_some()) { <p>{ answer }</p> }
                 if let Some(code) = &work.code { { draw_code(code) } }
                 if let Some(code) = &work.later_code { <p>{ t!("grades-later-code") }</p>{ draw_code(code) } }
             </div>

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorum_lesson::views::PICTURE;
 use quorum_scene::{Command, OpenView, Scene, ViewBody};
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, Properties, component, html};
 
 use super::{
     events::Events,
@@ -59,10 +59,23 @@ pub fn state_pane(session: &Session, scene: &Rc<Scene>) -> Html {
             { fault_list(scene, &on_action) }
             { deferred(session, scene, properties) }
             if scene.scenario.program.is_none() {
-                <section>{ action_button("btn small", "search", Some("search"), t!("search-open"), search) }</section>
+                <SearchButton {search} />
             }
         </div>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct SearchButtonProps {
+    search: Callback<()>,
+}
+
+/// In assigned work, the search would solve the student's puzzle.
+#[component]
+fn SearchButton(SearchButtonProps { search }: &SearchButtonProps) -> Html {
+    crate::platform::use_translation();
+    let is_assigned = crate::platform::use_query().assigned;
+    html! { if !is_assigned { <section>{ action_button("btn small", "search", Some("search"), t!("search-open"), search.clone()) }</section> } }
 }
 
 fn properties(session: &Session, scene: &Rc<Scene>) -> Html {

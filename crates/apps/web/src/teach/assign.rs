@@ -1,0 +1,159 @@
+//! Makes an assignment from a lesson, and hands out its two files.
+
+use quorum_kernel::Text;
+use quorum_lesson::{
+    Bundle, Lesson, ToolRequest,
+    assignment::{self, Order},
+};
+use quorum_scene::{
+    assignment_points,
+    i18n::{Language, say},
+};
+use yew::{Html, Properties, UseStateHandle, component, html, use_state_eq};
+
+use super::{
+    check::{check_steps, with_code},
+    download_button, progress_bar,
+    tools::Tools,
+};
+use crate::{
+    files::{LessonFiles, LessonOrigin, read_key, save_key},
+    platform::{
+        Layout, Loaded, Query, Route,
+        browser::{random, save_text},
+        fetch_text, pack, use_task, use_translation,
+    },
+    widgets::{CopyField, embed_code, link_field, when_loaded},
+};
+
+#[derive(Properties, PartialEq)]
+pub struct AssignProps {
+    pub files: LessonFiles,
+}
+
+/// The instructor's choices. Each press of the button has another seed.
+#[derive(Clone, Copy, PartialEq)]
+struct Choices {
+    has_hints: bool,
+    counts_all: bool,
+    seed: u64,
+}
+
+#[component]
+pub fn Assign(AssignProps { files }: &AssignProps) -> Html {
+    let languages = use_translation().languages.all.to_vec();
+    let (has_hints, counts_all) = (use_state_eq(|| files.lesson.allow_hints), use_state_eq(|| false));
+    let asked = use_state_eq(|| None::<Choices>);
+    let (own, choices) = (files.clone(), *asked);
+    let made = use_task(choices, async move {
+        let Some(choices) = choices else { return Ok(None) };
+        let key = read_key(make(&own, &languages, choices).await?)?;
+        save_key(&key);
+        save_text(&assignment::key_file(&key.id), &key.bundle.json);
+        Ok(Some(key))
+    });
+    let switch = |name: &'static str, state: &UseStateHandle<bool>, label: String| {
+        let (checked, state) = (**state, state.setter());
+        html! { <label class="check"><input type="checkbox" {name} {checked} onchange={move |_| state.set(!checked)} />{ label }</label> }
+    };
+    let (wanted, ask) = ((*has_hints, *counts_all), asked.setter());
+    let onclick = move |_| {
+        let seed = u64::from(random()) << 32 | u64::from(random());
+        ask.set(Some(Choices { has_hints: wanted.0, counts_all: wanted.1, seed }));
+    };
+    let is_current =
+        choices.is_some_and(|it| (it.has_hints, it.counts_all) == wanted) && !matches!(made, Loaded::Failed(_));
+    html! {
+        <>
+            <p>{ if files.lesson.runs_programs() && files.is_hosted() { t!("assign-about-lab") } else { t!("assign-about") } }</p>
+            { switch("allow-hints", &has_hints, t!("teach-hints")) }
+            { switch("count-all", &counts_all, t!("assign-count-all")) }
+            if is_current {
+                { when_loaded(&made, t!("assign-running"), |key| html! { if let Some(key) = key.clone() { <AssignmentFiles files={key} is_new=true /> } }) }
+                { progress_bar(&made, None) }
+            } else {
+                if let Loaded::Failed(why) = &made { { crate::widgets::alert(why) } }
+                <p class="line"><button class="btn primary" data-action="make-assignment" {onclick}>{ t!("assign-make") }</button></p>
+            }
+        </>
+    }
+}
+
+/// Returns the key.
+async fn make(files: &LessonFiles, languages: &[Language], choices: Choices) -> Result<String, Text> {
+    let (json, mut texts, is_public) = (with_code(&files.bundle).await, files.bundle.texts.clone(), files.is_hosted());
+    for Language { code, .. } in languages.iter().filter(|_| files.origin == LessonOrigin::Site) {
+        if !texts.contains_key(code) {
+            texts.extend(fetch_text(&format!("lessons/{}/{code}.md", files.id)).await.map(|text| (code.clone(), text)));
+        }
+    }
+    // The site's lessons have passed the check.
+    let problems = if is_public { Vec::new() } else { check_steps(json.clone()).await? };
+    if let Some(why) = problems.into_iter().chain(files.fault.clone()).next() {
+        return Err(Text::new("assign-unchecked").with("why", why));
+    }
+    let published = if is_public { published_servers(&files.id).await.unwrap_or_default() } else { Vec::new() };
+    let Choices { has_hints, counts_all, seed } = choices;
+    let order = Order { json, texts, seed, has_hints, counts_all, is_public, published };
+    Tools::of(&files.lesson.scenario.protocol).ask(&ToolRequest::Assign(Box::new(order))).await
+}
+
+/// The servers in the repair tasks for one of the site's labs.
+async fn published_servers(lab: &str) -> Option<Vec<String>> {
+    let json = fetch_text(&format!("lessons/{}/lesson.json", assignment::repair_lesson(lab)?)).await.ok()?;
+    let lesson = Lesson::parse(&with_code(&Bundle::new(json)).await).ok()?;
+    Some(lesson.files.into_values().map(|lines| lines.join("\n")).collect())
+}
+
+#[derive(Properties, PartialEq)]
+pub struct AssignmentFilesProps {
+    /// The key.
+    pub files: LessonFiles,
+    /// Whether it has just been made.
+    #[prop_or_default]
+    pub is_new: bool,
+}
+
+/// What an assignment is worth, the ways to get it to students, and its key.
+#[component]
+pub fn AssignmentFiles(AssignmentFilesProps { files, is_new }: &AssignmentFilesProps) -> Html {
+    let key = files.clone().in_language(&use_translation().languages.spoken);
+    let (json, points) = (key.bundle.json.clone(), key.lesson.points());
+    let payload = use_task(key.id.clone(), async move { pack(&assignment::for_students(&json)).await });
+    let for_students = |payload: &String| {
+        let link = Route::Packed { lesson: payload.clone(), run: None }.href();
+        let frame = embed_code(
+            &(link.clone() + &Query { layout: Layout::Embed, ..Query::default() }.suffix()),
+            &key.prose.title,
+        );
+        let file = (assignment::students_file(&key.id), assignment::sealed(&key.id, payload));
+        html! {
+            <>
+                { link_field("assignment-link", t!("assign-link"), link.clone()) }
+                <p class="line">
+                    { download_button("download-for-students", t!("teach-for-students"), file.0, file.1) }
+                    <a class="btn" data-action="try-assignment" href={link} target="_blank">{ t!("assign-try") }</a>
+                </p>
+                <details><summary>{ t!("teach-embed") }</summary><CopyField name="assignment-embed" label={t!("teach-embed")} text={frame} /></details>
+            </>
+        }
+    };
+    let row = |(title, worth): (String, Text)| html! { <li><b>{ title }</b><span>{ say(&worth) }</span></li> };
+    html! {
+        <div class="share assignment" data-assignment={key.id.clone()} data-points={points.to_string()}>
+            <details>
+                <summary>{ t!("assign-points", n = points) }</summary>
+                <ul class="work">{ for assignment_points(&key.lesson, &key.prose).into_iter().map(row) }</ul>
+            </details>
+            if points == 0 && *is_new { <p class="lost-ink">{ t!("assign-no-points") }</p> }
+            <h4>{ t!("assign-for-students") }</h4>
+            { when_loaded(&payload, t!("share-saving"), for_students) }
+            <h4>{ t!("assign-for-you") }</h4>
+            <p>{ if *is_new { t!("assign-key-downloaded") } else { t!("assign-key-about") } }</p>
+            <p class="line">
+                { download_button("download-key", t!("assign-key"), assignment::key_file(&key.id), key.bundle.json.clone()) }
+                if *is_new { <a class="btn" data-action="grade" href={Route::Grades(None).href()}>{ t!("grades-title") }</a> }
+            </p>
+        </div>
+    }
+}
