@@ -46,6 +46,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     fn timer(&mut self, timer: Timer) {
         match (timer, &self.state.phase) {
             (Timer::Retry, Phase::Waiting) => self.attempt(),
+            (Timer::Retry | Timer::Valid, Phase::Trying(_)) if self.config.bugs.waits_forever => self.fx.rule("retry"),
             (Timer::Retry, Phase::Trying(_)) => {
                 // The answers didn't come in time. If there's a replica, it may be master by now.
                 self.state.master = self.config.other_master(self.state.master);
@@ -108,7 +109,9 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         self.fx.rule("hold");
         match outcome {
             Outcome::Granted { fence } => {
-                trying.granted.insert(from);
+                if !trying.granted.insert(from) && self.config.bugs.counts_duplicates {
+                    trying.granted.extend(self.config.stores().find(|id| !trying.granted.contains(id)));
+                }
                 trying.fence = trying.fence.max(fence);
             }
             Outcome::Taken => {

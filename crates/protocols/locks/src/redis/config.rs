@@ -90,6 +90,10 @@ pub struct Bugs {
     pub answers_before_saving: bool,
     /// A server agrees to a renewal, although it doesn't have that client's key.
     pub confirms_any_renewal: bool,
+    /// A client counts a server's repeated yes as another server's.
+    pub counts_duplicates: bool,
+    /// A client waits for its attempt's answers without a timeout, so only a refusal makes it retry.
+    pub waits_forever: bool,
 }
 
 /// A key's time to live.

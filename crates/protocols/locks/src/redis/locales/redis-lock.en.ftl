@@ -16,6 +16,7 @@ redis-lock-mutant-trusts-old-answers = a client counts a late answer to an earli
 redis-lock-mutant-fences-only-writes = the resource only remembers the tokens of writes, so an old holder can still write after the new one has read
 redis-lock-mutant-forgets-fence = the resource answers a read before its token is on disk, so it can accept an old holder’s write after a crash
 redis-lock-mutant-answers-before-saving = Redis grants the lock before the key is on disk, so it can grant the lock again after a crash
+redis-lock-mutant-waits-forever = a client only retries after a refusal, so it waits forever if its request or the answer is lost
 locks-limit-resource = The resource that the lock protects is on a single server.
 redis-lock-limit-server = Without a replica, every client has to reach the one Redis server.
 redis-lock-limit-failover = A replica takes over only when it stops hearing from the master. A master that can still reach the replica stays the master, even if clients can’t get through.

@@ -16,6 +16,7 @@ redis-lock-mutant-trusts-old-answers = 客户端把对早先尝试的迟到回�
 redis-lock-mutant-fences-only-writes = 资源只记住写请求的令牌，因此新持有者读完之后，旧持有者仍能写入
 redis-lock-mutant-forgets-fence = 资源还没把读请求的令牌存盘就回复，因此崩溃之后可能接受旧持有者的写入
 redis-lock-mutant-answers-before-saving = Redis 还没把键存盘就授予锁，因此崩溃之后可能再授予一次
+redis-lock-mutant-waits-forever = 客户端只在被拒绝后才重试，因此请求或回复一旦丢失，它就会永远等下去
 locks-limit-resource = 锁所保护的资源只存放在一台服务器上。
 redis-lock-limit-server = 没有副本时，每个客户端都必须能连上唯一的 Redis 服务器。
 redis-lock-limit-failover = 副本只有在收不到主节点的消息时才会接管。只要主节点还能联系上副本，即使客户端连不上它，它也仍然是主节点。

@@ -25,6 +25,10 @@ const TRUSTS_OLD_ANSWERS: Mutant<Config> =
     Mutant::new("trusts-old-answers", "one-holder", searches::IGNORES_ELAPSED, |config| {
         config.bugs.trusts_old_answers = true;
     });
+const WAITS_FOREVER: Mutant<Config> =
+    Mutant::new("waits-forever", "requests-answered", searches::TIMED_REQUESTS, |config| {
+        config.bugs.waits_forever = true;
+    });
 
 /// The variants of the lock on one Redis server.
 pub const SINGLE: &[Mutant<Config>] = &[
@@ -61,6 +65,7 @@ pub const SINGLE: &[Mutant<Config>] = &[
     Mutant::new("answers-before-saving", "one-holder", searches::LOST_KEY, |config| {
         config.bugs.answers_before_saving = true;
     }),
+    WAITS_FOREVER,
 ];
 
 /// The variants of Redlock.
@@ -95,4 +100,8 @@ pub const MAJORITY: &[Mutant<Config>] = &[
     Mutant::new("confirms-any-renewal", "one-holder", searches::RENEWAL_WITHOUT_KEY, |config| {
         (config.renews, config.confirms_renewals, config.bugs.confirms_any_renewal) = (true, true, true);
     }),
+    Mutant::new("counts-duplicates", "one-holder", searches::DUPLICATE_YES, |config| {
+        config.bugs.counts_duplicates = true;
+    }),
+    WAITS_FOREVER,
 ];

@@ -1,6 +1,6 @@
 //! Searches worth running. Where a property depends on time, the search bounds time, and locks only last a few ticks.
 
-use quorum_kernel::{Bounds, Budget, Fault, SearchPlan, Timing, UNLIMITED};
+use quorum_kernel::{Bounds, Budget, Fault, Method, SearchPlan, Timing, UNLIMITED};
 
 /// Two clients that each want the lock once.
 const TWO: &[&str] = &["c1 increment", "c2 increment"];
@@ -140,3 +140,11 @@ pub const LOST_VOTE: SearchPlan = SearchPlan {
 /// One server misses c1's request for the lock, and another one misses its renewal.
 pub const RENEWAL_WITHOUT_KEY: SearchPlan =
     SearchPlan { budget: Budget::NONE.with(Fault::Fire, 2).with(Fault::Drop, 2), ..FIRST_YES_EXTENDS };
+
+/// Two clients ask three masters, and a message can arrive twice.
+pub const DUPLICATE_YES: SearchPlan =
+    SearchPlan { servers: 4, budget: Budget::NONE.with(Fault::Duplicate, 1), ..CHECK_THEN_SET };
+
+/// Only a sweep checks that every request gets an answer.
+pub const TIMED_REQUESTS: SearchPlan =
+    SearchPlan { servers: 2, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };

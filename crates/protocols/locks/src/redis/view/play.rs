@@ -27,6 +27,7 @@ impl<K: Deployment> Playable for Lock<K> {
             ("fence", &["fence-stands-still", "clients-count", "fences-only-writes"]),
             ("save", &["answers-before-saving"]),
             ("attempt", &["trusts-old-answers"]),
+            ("retry", &["waits-forever"]),
             ("storage", &["forgets-fence"]),
             ("renew", &["renews-after-release", "renews-unconfirmed"]),
         ],
@@ -40,7 +41,8 @@ impl<K: Deployment> Playable for Lock<K> {
             ("expire", &["no-expiry"]),
             ("clock", &["ignores-elapsed"]),
             ("release", &["deletes-anyones", "deletes-by-name"]),
-            ("attempt", &["trusts-old-answers"]),
+            ("attempt", &["trusts-old-answers", "counts-duplicates"]),
+            ("retry", &["waits-forever"]),
             ("storage", &["fences-only-writes", "forgets-fence"]),
         ],
     };
