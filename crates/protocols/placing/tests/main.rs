@@ -15,4 +15,4 @@ fn audits() -> Vec<Audit> {
     }]
 }
 
-quorum_testing::standard_tests!(quorum_placing, audits: audits);
+quorum_testing::standard_tests!(quorum_placing, audits: audits, too_deep_for_sweeps: "reuses-versions");

@@ -92,6 +92,7 @@ impl Handler<'_, '_, HashRing, Client> {
             Input::Request(request) => self.begin(request),
             Input::Message { from, message } => self.message(from, message),
             Input::Timer(Timer::Retry) if self.config.bugs.skips_silent => self.skip_silent_owners(),
+            Input::Timer(Timer::Retry) if self.config.bugs.never_retries => self.fx.rule("client"),
             Input::Timer(Timer::Retry) => self.retry(),
             Input::Timer(Timer::Resend | Timer::Handoff) => unreachable!("only for servers"),
             Input::Disconnected(_) => unreachable!("these channels are not FIFO"),
@@ -229,7 +230,8 @@ impl Handler<'_, '_, HashRing, Client> {
                 if self.config.sloppy {
                     self.state.last_number.0 = number;
                 }
-                let version = Version { number, client: self.id, boot: self.state.serial.boot };
+                let boot = if self.config.bugs.reuses_versions { 1 } else { self.state.serial.boot };
+                let version = Version { number, client: self.id, boot };
                 self.store(Item { version, value: value.clone() }, Nodes::NONE);
             }
             (_, None) => self.finish(None),

@@ -77,6 +77,10 @@ pub struct Bugs {
     pub announces_once: bool,
     /// A new owner doesn't ask for the copies that it lacks.
     pub never_asks_for_copies: bool,
+    /// A client doesn't repeat the messages that get no answer.
+    pub never_retries: bool,
+    /// A version lacks its client's boot count, so the client can use it again after a restart.
+    pub reuses_versions: bool,
 }
 
 /// The settings that people can change, besides the size.

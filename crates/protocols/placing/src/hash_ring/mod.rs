@@ -42,6 +42,7 @@
 //!   placed virtual nodes would give.
 //! - *Fair shares*: no member owns more than twice its fair share. Points are random, so no setting guarantees that, but
 //!   many virtual nodes make it very likely.
+//! - *Unique versions*: no two nodes store different values of a key with the same version.
 //! - *Changes end*, once all nodes are up and connected, or forced out.
 //!
 //! These hold no matter how many messages are lost, late or duplicated, and how many nodes crash or pause. Two things

@@ -30,6 +30,8 @@ hash-ring-mutant-counts-duplicates = a client counts a duplicate acknowledgement
 hash-ring-mutant-overlaps-changes = the coordinator starts a membership change on top of an unfinished one, so an old owner can delete keys that it hasn’t handed over
 hash-ring-mutant-announces-once = the coordinator announces each view only once, so one lost message can stall a membership change
 hash-ring-mutant-never-asks-for-copies = a new owner never asks for missing copies, so a handover can wait forever for a lost one
+hash-ring-mutant-never-retries = a client sends each message only once, so it can wait forever for a lost answer
+hash-ring-mutant-reuses-versions = a client can use a version again after a restart, so two owners can keep different values with the same version
 hash-ring-limit-disk = A node with a new disk counts toward majorities, although it has lost its keys.
 hash-ring-limit-majority = A key with fewer than three replicas needs all of its replicas. A membership change also has to wait for n1, and for the nodes that take over keys.
 hash-ring-setting-placement = Hashing scheme
@@ -47,6 +49,7 @@ hash-ring-try-3 = Crash one of a key’s three owners, then a second one. Can cl
 hash-ring-linearizable = No stale reads
 hash-ring-acknowledged-kept = Acknowledged writes have enough copies
 hash-ring-one-owner = Old and new owners never accept writes independently
+hash-ring-unique-versions = No version has two values
 hash-ring-only-what-must-move = No key moves unnecessarily
 hash-ring-even-load = No server owns too much of the key space
 hash-ring-fair-shares = No server owns more than twice its fair share
@@ -75,6 +78,8 @@ hash-ring-all-held = { $keys ->
 }
 hash-ring-accepted-once = for every key, the old owners and the new owners can’t accept writes independently of each other
 hash-ring-accepted-twice = { $key }’s owners in view { $older } and its owners in view { $newer } would accept writes independently of each other
+hash-ring-versions-differ = different values of a key have different versions
+hash-ring-version-reused = { $node } and { $other } store different values for { $key }, both with version { $version }
 hash-ring-moved-least = { $moved ->
     [0] no key has been handed over yet
     [one] one key has been handed over so far, and it had to move
@@ -233,7 +238,7 @@ hash-ring-rule-client-about = Work on one request at a time, and resend its mess
 hash-ring-rule-query = Ask the owners.
 hash-ring-rule-query-about = Hash the key to find its owners. On a ring, each node has its own points, and the owners are the next distinct nodes clockwise from the key. Query the owners, wait for a majority, and use the newest value. With sloppy quorums, the next nodes stand in for silent owners.
 hash-ring-rule-store = Store.
-hash-ring-rule-store-about = To write, send the owners the new value with a higher version. After a read, write the value back if too few owners have it. During a change, you need a majority of the old owners and a majority of the new ones.
+hash-ring-rule-store-about = To write, send the owners the new value with a higher version that you’ve never used, even before a restart. After a read, write the value back if too few owners have it. During a change, you need a majority of the old owners and a majority of the new ones.
 hash-ring-rule-serve = Serve.
 hash-ring-rule-serve-about = Answer a query with your stored value. When a client sends a value, save it if it’s newer than yours, and then acknowledge the request.
 hash-ring-rule-reject = Reject.

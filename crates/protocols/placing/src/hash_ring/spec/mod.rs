@@ -10,7 +10,7 @@ use std::sync::Arc;
 use quorum_common::property::{always, notes, of_state, property};
 use quorum_kernel::{FaultModel, Mode, Property, Shared, Spec, TraceEvent, World, text};
 
-use super::{Ghost, HashRing, Note, Version, disk::Write};
+use super::{Ghost, HashRing, Item, Note, Version, disk::Write};
 use explain::Move;
 
 impl Spec for HashRing {
@@ -53,7 +53,23 @@ static PROPERTIES: &[Property<HashRing>] = &[
         fault_model: |_| None,
         ..of_state(Mode::Always, "fair-shares", |_, world| explain::has_fair_shares(world), explain::fair_shares)
     },
+    Property {
+        // In a ring of caches, a server that takes over a key doesn't know its earlier versions.
+        fault_model: |config| (!config.bugs.skips_silent).then_some(FaultModel::ALL_BUT_WIPE),
+        ..always("unique-versions", fold_versions, |_, _| text!("hash-ring-versions-differ"))
+    },
 ];
+
+/// Two values with the same version never replace each other, so reads would return either of them from then on.
+fn fold_versions(ghost: &mut Shared<Ghost>, world: &World<HashRing>, happened: &[TraceEvent<HashRing>]) {
+    for event in happened {
+        let TraceEvent::Wrote { node, write: Write::Item { key, item }, .. } = event else { continue };
+        let is_rival = |other: &Item| other.version == item.version && other.value != item.value;
+        if let Some((other, _)) = explain::stores(world).find(|(_, disk)| disk.copies(key).any(is_rival)) {
+            ghost.break_with(text!("hash-ring-version-reused", node, other, key, version = item.version));
+        }
+    }
+}
 
 /// Every answer has a version, and no two writes have the same one. If no read or write has an older version than what
 /// was acknowledged before it started, then all requests could have happened one after the other, in the order of their

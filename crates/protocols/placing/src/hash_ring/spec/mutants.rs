@@ -88,4 +88,10 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("never-asks-for-copies", "changes-end", searches::LOSS_IN_JOIN, |config| {
         config.bugs.never_asks_for_copies = true;
     }),
+    Mutant::new("never-retries", "requests-answered", searches::TIMED_REQUESTS, |config| {
+        config.bugs.never_retries = true;
+    }),
+    Mutant::new("reuses-versions", "unique-versions", searches::WRITER_RESTARTS, |config| {
+        config.bugs.reuses_versions = true;
+    }),
 ];

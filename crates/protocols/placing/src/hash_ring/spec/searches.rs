@@ -136,3 +136,18 @@ pub(super) const LOSS_IN_JOIN: SearchPlan = SearchPlan {
     property: Some("changes-end"),
     ..JOIN
 };
+
+/// Only a sweep checks that every request gets an answer.
+pub(super) const TIMED_REQUESTS: SearchPlan =
+    SearchPlan { servers: 6, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
+
+/// c1 crashes when its write has only reached n2. After its restart, it writes another value.
+pub(super) const WRITER_RESTARTS: SearchPlan = SearchPlan {
+    clients: 1,
+    requests: &["c1 put a 2"],
+    start:
+        "invoke c1 put a 1; deliver c1>n2 Query#1; deliver c1>n3 Query#1; deliver n2>c1 Value#1; deliver n3>c1 Value#1
+            drop c1>n4 Query#1; drop c1>n3 Store#1; drop c1>n4 Store#1; settle; crash c1; restart c1",
+    property: Some("unique-versions"),
+    ..HALF_WRITTEN
+};

@@ -74,14 +74,21 @@ impl LabProtocol for HashRing {
 impl Inspect for HashRing {
     const TEXTS: &'static str = "hash-ring";
     const RULES: &'static [Rule] = &[
-        Rule::new("client", &[]),
+        Rule::new("client", &["never-retries"]),
         Rule::new(
             "query",
             &["same-node", "same-point", "spaces-evenly", "skips-silent", "guesses-version", "counts-old-answers"],
         ),
         Rule::new(
             "store",
-            &["writes-to-old", "copies-again", "counts-silent", "skips-read-repair", "counts-duplicates"],
+            &[
+                "writes-to-old",
+                "copies-again",
+                "counts-silent",
+                "skips-read-repair",
+                "counts-duplicates",
+                "reuses-versions",
+            ],
         ),
         Rule::new("serve", &["acks-before-saving"]),
         Rule::new("reject", &["serves-stale", "pushes-views", "keeps-old-keys", "checks-owner"]),
