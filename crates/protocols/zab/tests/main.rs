@@ -28,4 +28,4 @@ fn audits() -> Vec<Audit> {
     ]
 }
 
-quorum_testing::standard_tests!(quorum_zab, audits: audits, too_deep_for_sweeps: "accepts-newer-client", "fences-only-writes", "trusts-event", "counts-repeated-promise", "looks-without-sync", "accepts-old-connection");
+quorum_testing::standard_tests!(quorum_zab, audits: audits, too_deep_for_sweeps: "accepts-newer-client", "fences-only-writes", "trusts-event", "counts-repeated-promise", "looks-without-sync", "accepts-old-connection", "restarts-numbers");

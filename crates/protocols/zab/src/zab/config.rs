@@ -72,6 +72,8 @@ pub struct Bugs {
     pub never_repeats_vote: bool,
     /// An election's winner doesn't give up if no quorum follows it.
     pub winner_waits_forever: bool,
+    /// A follower only gives up on its leader if their connection breaks, and not if the leader is silent.
+    pub follower_waits_forever: bool,
     /// A new leader recovers in a simpler way, without promises.
     pub draft: Option<Draft>,
 }

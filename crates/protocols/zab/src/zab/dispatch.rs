@@ -59,7 +59,9 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
             Role::Looking(_) => self.resend_vote(),
             Role::Following(_) => {
                 self.fx.rule("watch");
-                self.abandon(AbandonReason::Silence);
+                if !self.config.bugs.follower_waits_forever {
+                    self.abandon(AbandonReason::Silence);
+                }
             }
             Role::Leading(_) => self.check_quorum(),
         }

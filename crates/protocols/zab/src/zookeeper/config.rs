@@ -48,6 +48,10 @@ pub struct Bugs {
     pub accepts_old_connection: bool,
     /// A server keeps a client's events until that client's next ping, and answers its reads in the meantime.
     pub delays_events: bool,
+    /// A client that loses its connection retries the same server, instead of the next one.
+    pub keeps_server: bool,
+    /// A queue's numbers start again whenever it's empty, as if it had been deleted. They still serve as fencing tokens.
+    pub restarts_numbers: bool,
 }
 
 impl Config {

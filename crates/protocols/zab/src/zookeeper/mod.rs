@@ -22,7 +22,7 @@
 //!
 //! Under every fault except the loss of a disk: writes take effect in real-time order, a client's reads never go back,
 //! it gets a watch's event before it can read the change, and at most one *open* session holds a lock. Two clients can
-//! still *think* that they hold it, so the counter needs fencing.
+//! still *think* that they hold it, so the counter needs fencing, and their tokens have to differ.
 //!
 //! Reads aren't linearizable, even after `sync`: the leader doesn't ask a quorum whether it still leads (§4.4).
 //!

@@ -79,7 +79,7 @@ struct WaitingSync {
 
 impl Server {
     pub(super) fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, ZooKeeper>) -> Self {
-        let mut replica = Replica::boot(config, id, Tree::new(config.bugs.creates_after_close), fx);
+        let mut replica = Replica::boot(config, id, Tree::new(config.bugs), fx);
         // A single server delivers its history at once, and has no clients yet.
         while replica.next_executed().is_some() {}
         Self { replica, clients: SmallMap::new(), newest: SmallMap::new(), syncs: VecDeque::new() }

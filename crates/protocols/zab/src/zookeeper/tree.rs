@@ -5,13 +5,17 @@ use std::{fmt, sync::Arc};
 use quorum_common::{
     SmallMap,
     coordination::SessionId,
+    if_used::IfUsed,
     log::Index,
     service::{Deadline, Service},
     session::Call,
 };
 use serde::Serialize;
 
-use super::api::{Change, Event, Failure, Op, Outcome, Path, Queue, Watch, Watched};
+use super::{
+    api::{Change, Event, Failure, Op, Outcome, Path, Queue, Watch, Watched},
+    config::Bugs,
+};
 
 /// What's in a transaction.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -85,13 +89,21 @@ pub struct Tree {
     /// A bug: ephemeral znodes are created without a check of their session.
     #[serde(skip)]
     creates_after_close: bool,
+    /// A bug: an empty queue numbers its next znode 0 again.
+    #[serde(skip)]
+    restarts_numbers: IfUsed<bool>,
 }
 
 impl Tree {
     /// The tree before the first transaction.
-    pub fn new(creates_after_close: bool) -> Self {
+    pub(super) fn new(bugs: Bugs) -> Self {
         let paths = Queue::ALL.map(Queue::path).into_iter().chain([Path::root()]);
-        Self { znodes: paths.map(|path| (path, Znode::default())).collect(), creates_after_close, ..Self::default() }
+        Self {
+            znodes: paths.map(|path| (path, Znode::default())).collect(),
+            creates_after_close: bugs.creates_after_close,
+            restarts_numbers: IfUsed(bugs.restarts_numbers),
+            ..Self::default()
+        }
     }
 
     pub fn is_open(&self, session: SessionId) -> bool {
@@ -142,7 +154,12 @@ impl Tree {
         match op {
             Op::Create { path, data } | Op::CreateEphemeral { path, data } => self.create(path, data, owner, events),
             Op::CreateSequential { path, data } | Op::CreateEphemeralSequential { path, data } => {
-                let number = self.znode(&path.parent(), None)?.creates;
+                let parent = path.parent();
+                let is_queue = Queue::ALL.iter().any(|queue| queue.contains(path));
+                if self.restarts_numbers.0 && is_queue && self.children(&parent).next().is_none() {
+                    self.znode(&parent, None)?.creates = 0;
+                }
+                let number = self.znode(&parent, None)?.creates;
                 self.create(&path.numbered(number), data, owner, events)
             }
             Op::Set { path, data } => self.set(path, data, None, events),

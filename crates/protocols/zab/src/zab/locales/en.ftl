@@ -24,6 +24,7 @@ zab-mutant-never-steps-down = the server with the highest ID wins the election, 
 zab-mutant-acks-unsaved-proposals = a follower acknowledges a proposal before it’s on disk, so a crash can erase a delivered transaction
 zab-mutant-never-repeats-vote = a server doesn’t repeat its vote, so an election never ends if the votes are lost
 zab-mutant-winner-waits-forever = an election’s winner waits for followers without a timeout, so two winners can block the cluster forever
+zab-mutant-follower-waits-forever = a follower waits for a silent leader without a timeout, so it can wait forever for a winner that has restarted and never leads
 zab-limit-clients = In this model, followers don’t forward requests, so a client has to reach the primary.
 zab-limit-disk = A server with a new disk has forgotten its epoch and its history.
 

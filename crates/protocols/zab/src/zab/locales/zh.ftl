@@ -24,6 +24,7 @@ zab-mutant-never-steps-down = ID 最大的服务器当选，即使跟随者的�
 zab-mutant-acks-unsaved-proposals = 跟随者还没把提议写入磁盘就发出确认，因此已交付的事务可能在崩溃时丢失
 zab-mutant-never-repeats-vote = 服务器不重发自己的选票，因此选票一旦丢失，选举就永远不会结束
 zab-mutant-winner-waits-forever = 当选者等待跟随者时不设超时，因此两个当选者可能让集群永远卡住
+zab-mutant-follower-waits-forever = 跟随者等待沉默的领导者时不设超时，因此可能永远等待一个已经重启、不会再来领导的当选者
 zab-limit-clients = 在本模型中，跟随者不转发请求，所以客户端必须能连上主节点。
 zab-limit-disk = 换了新磁盘的服务器会忘记自己的纪元和历史。
 

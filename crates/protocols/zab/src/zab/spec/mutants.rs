@@ -72,6 +72,9 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("winner-waits-forever", "active-leader", searches::TWO_WINNERS, |config| {
         config.bugs.winner_waits_forever = true;
     }),
+    Mutant::new("follower-waits-forever", "requests-answered", searches::TIMED_REQUESTS, |config| {
+        config.bugs.follower_waits_forever = true;
+    }),
 ];
 
 /// The leader serves right away, because the real handlers can't commit a history whose IDs are out of order.

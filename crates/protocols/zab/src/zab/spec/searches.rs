@@ -234,3 +234,7 @@ pub const TWO_WINNERS: SearchPlan = SearchPlan {
     property: Some("active-leader"),
     ..SearchPlan::NEW
 };
+
+/// An election's winner can restart before it leads. Only a sweep checks that every request still gets an answer.
+pub const TIMED_REQUESTS: SearchPlan =
+    SearchPlan { clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };

@@ -66,7 +66,7 @@ impl Inspect for Zab {
         Rule::new("broadcast", &[]),
         Rule::new("acknowledge", &["delivers-proposals", "acks-unsaved-proposals"]),
         Rule::new("commit", &["commits-alone", "commits-at-timeout"]),
-        Rule::new("watch", &["winner-waits-forever"]),
+        Rule::new("watch", &["winner-waits-forever", "follower-waits-forever"]),
         Rule::new("client", &[]),
     ];
     const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);

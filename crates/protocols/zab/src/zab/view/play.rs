@@ -31,7 +31,7 @@ impl Playable for Zab {
         ("vote", &["id-first", "never-repeats-vote"]),
         ("promise", &["counts-repeated-promise"]),
         ("follow", &["delivers-proposals", "acks-unsaved-proposals"]),
-        ("connection", &["winner-waits-forever"]),
+        ("connection", &["winner-waits-forever", "follower-waits-forever"]),
     ];
 
     fn letter(message: &Message) -> &'static str {

@@ -122,7 +122,9 @@ impl Handler<'_, '_, ZooKeeper, Client> {
         self.fx.rule("reconnect");
         self.fx.note(Note::Text(text!("zookeeper-disconnects", server = self.state.server)));
         self.unlink(Link::Backoff);
-        self.state.server = self.config.server_after(self.state.server.number());
+        if !self.config.bugs.keeps_server {
+            self.state.server = self.config.server_after(self.state.server.number());
+        }
         self.fx.set_timer(Timer::Reconnect, if self.config.has_few_ticks() { 0..=0 } else { BACKOFF });
         if mem::take(&mut self.state.is_calling) {
             self.lose_answer();

@@ -19,6 +19,7 @@ use super::{
     message::{ConnectionId, Message, Timer},
 };
 use crate::Handler;
+pub(super) use recipes::token;
 
 /// A client's memory.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]

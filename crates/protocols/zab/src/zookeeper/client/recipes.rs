@@ -62,7 +62,7 @@ impl Client {
 }
 
 /// Sequence numbers start at 0, and tokens at 1.
-fn token(znode: &Path) -> Token {
+pub fn token(znode: &Path) -> Token {
     Token::from(znode.number().expect("a queue's znodes are sequential")) + 1
 }
 

@@ -13,7 +13,7 @@ use quorum_common::{
 use quorum_kernel::{Mode, NodeId, Property, Shared, Spec, Text, TraceEvent, World, text};
 use serde::Serialize;
 
-use super::{Client, Message, Note, Op, Outcome, Path, Queue, Tree, Watch, Watched, ZooKeeper};
+use super::{Client, Message, Note, Op, Outcome, Path, Queue, Tree, Watch, Watched, ZooKeeper, client::token};
 use crate::zab::generic;
 
 /// What the properties remember about a run. Each of them only uses one field.
@@ -57,6 +57,12 @@ static PROPERTIES: &[Property<ZooKeeper>] = &[
     always("events-first", fold_watches, |_, _| text!("zookeeper-no-silent-change")),
     always("write-order", fold_order, |_, _| text!("zookeeper-in-order")),
     counter::no_lost_update(),
+    of_state(
+        Mode::Always,
+        "unique-tokens",
+        |_, world| shared_token(world).is_none(),
+        |_, world| shared_token(world).unwrap_or_else(|| text!("zookeeper-tokens-differ")),
+    ),
 ];
 
 /// The clients that aren't down.
@@ -84,6 +90,17 @@ fn fold_holders(ghost: &mut Shared<Ghost>, world: &World<ZooKeeper>, happened: E
             ghost.break_with(text!("zookeeper-two-holders", a = a.client, b = b.client, queue = queue.path()));
         }
     }
+}
+
+/// Two clients can think that they hold a lock, and then the counter can only tell them apart by their tokens.
+fn shared_token(world: &World<ZooKeeper>) -> Option<Text> {
+    Queue::ALL.into_iter().find_map(|queue| {
+        let holders = || clients(world).filter_map(|(id, client)| Some((id, client.held.get(&queue)?)));
+        holders().find_map(|(a, ours)| {
+            let (b, _) = holders().find(|(b, theirs)| a < *b && token(theirs) == token(ours))?;
+            Some(text!("zookeeper-same-token", a, b, queue = queue.path(), token = token(ours)))
+        })
+    })
 }
 
 fn ephemerals(tree: &Tree) -> impl Iterator<Item = (&Path, SessionId)> {

@@ -1,6 +1,6 @@
 //! The buggy variants, and the searches that find them.
 
-use quorum_kernel::{Budget, Fault, Mutant, SearchPlan};
+use quorum_kernel::{Budget, Fault, Method, Mutant, SearchPlan};
 
 use crate::zookeeper::{Config, cases::Recovery};
 
@@ -97,6 +97,18 @@ const DELAYS_EVENTS: SearchPlan = SearchPlan {
     ..ONE_SERVER
 };
 
+/// Only a sweep has faults that last, such as a server that stays down.
+const TIMED_REQUESTS: SearchPlan =
+    SearchPlan { servers: 4, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
+
+/// c1's session expires while it holds the lock, which empties the queue. Then c2 asks for the lock.
+const RESTARTS_NUMBERS: SearchPlan = SearchPlan {
+    requests: &["c2 lock"],
+    budget: Budget::NONE.with(Fault::Fire, 1),
+    start: "invoke c1 lock; settle; invoke c2 sync; settle",
+    ..ONE_SERVER
+};
+
 pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("sorts-whole-name", "one-holder", SORTS_WHOLE_NAME, |config| config.bugs.sorts_whole_name = true),
     Mutant::new("creates-after-close", "no-orphans", CREATES_AFTER_CLOSE, |config| {
@@ -116,4 +128,6 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         config.bugs.accepts_old_connection = true
     }),
     Mutant::new("delays-events", "events-first", DELAYS_EVENTS, |config| config.bugs.delays_events = true),
+    Mutant::new("keeps-server", "requests-answered", TIMED_REQUESTS, |config| config.bugs.keeps_server = true),
+    Mutant::new("restarts-numbers", "unique-tokens", RESTARTS_NUMBERS, |config| config.bugs.restarts_numbers = true),
 ];

@@ -71,10 +71,10 @@ impl Inspect for ZooKeeper {
         Rule::new("sync", &[]),
         Rule::new("session", &[]),
         Rule::new("client", &[]),
-        Rule::new("reconnect", &[]),
+        Rule::new("reconnect", &["keeps-server"]),
         Rule::new("lock", &["sorts-whole-name", "trusts-event"]),
         Rule::new("look", &["retries-create", "checks-only-last"]),
-        Rule::new("fence", &["fences-only-writes"]),
+        Rule::new("fence", &["fences-only-writes", "restarts-numbers"]),
     ];
 
     fn arrangement(world: &World<Self>) -> Arrangement {

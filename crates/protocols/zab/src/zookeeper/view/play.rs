@@ -25,6 +25,8 @@ impl Playable for ZooKeeper {
         ("fence", &["fences-only-writes"]),
         ("moved", &["accepts-old-connection"]),
         ("events", &["delays-events"]),
+        ("ping", &["keeps-server"]),
+        ("token", &["restarts-numbers"]),
     ];
     const PERSON_TIMES_OUT: &'static str = "zookeeper-board-did-go-on";
 
