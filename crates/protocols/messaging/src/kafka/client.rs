@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use quorum_common::requests::Requests;
+use quorum_common::{if_used::IfUsed, requests::Requests};
 use quorum_kernel::{Input, NodeId, text};
 use serde::Serialize;
 
@@ -25,19 +25,24 @@ pub struct Client {
     /// With `acks=0`: the number of its last record for each partition.
     #[serde(skip)]
     pub unanswered: BTreeMap<u8, u32>,
+    /// In a buggy variant: how many requests after the current one already have their numbers.
+    #[serde(skip)]
+    ahead: IfUsed<u32>,
 }
 
 impl Handler<'_, '_, Kafka, Client> {
     pub(super) fn step(&mut self, input: Input<Kafka>) {
         self.fx.rule("client");
         if let Input::Request(request) = input {
-            if self.state.requests.push(request) {
+            if self.state.requests.push(request.clone()) {
                 self.begin();
+            } else if self.config.bugs.sends_ahead {
+                self.send_ahead(request);
             }
             return;
         }
         self.follow_leaders(&input);
-        let (Some((partition, broker)), current) = (self.target(), self.disk().counter) else { return };
+        let (Some((partition, broker)), current) = (self.target(), self.sequence()) else { return };
         match input {
             Input::Timer(_) => {
                 self.try_next_broker(partition, broker);
@@ -95,13 +100,32 @@ impl Handler<'_, '_, Kafka, Client> {
         Some((partition, self.leader(partition)?))
     }
 
+    /// The current request's number.
+    fn sequence(&self) -> u32 {
+        self.disk().counter - self.state.ahead.0
+    }
+
     fn begin(&mut self) {
-        self.fx.force(Write::Count);
+        match self.state.ahead.0.checked_sub(1) {
+            Some(ahead) => self.state.ahead.0 = ahead,
+            None => self.fx.force(Write::Count),
+        }
         self.send();
     }
 
+    /// A buggy producer sends a record before its turn. It retries that record once the earlier requests are answered.
+    fn send_ahead(&mut self, request: Request) {
+        self.fx.force(Write::Count);
+        self.state.ahead.0 += 1;
+        if let Request::Produce { value } = request
+            && let Some(broker) = self.leader(self.config.partition_of(&value))
+        {
+            self.fx.send(broker, Message::Produce { sequence: self.disk().counter, value });
+        }
+    }
+
     fn send(&mut self) {
-        let (Some((partition, broker)), sequence) = (self.target(), self.disk().counter) else { return };
+        let (Some((partition, broker)), sequence) = (self.target(), self.sequence()) else { return };
         self.fx.set_timer(Timer::Retry, RETRY_MS);
         let Some(Request::Produce { value }) = self.state.requests.current().cloned() else {
             return self.fx.send(broker, Message::Consume { sequence, partition });

@@ -60,6 +60,8 @@ pub struct Bugs {
     pub rejoins_early: bool,
     /// The leader confirms a retried record that it has, even if that record isn't committed.
     pub confirms_retries_early: bool,
+    /// A producer sends each record at once, although its earlier requests are still unanswered.
+    pub sends_ahead: bool,
     /// The remaining ones are the mistakes of version 1. Here, a broker with a new disk thinks it's starting for the first time.
     pub trusts_new_disk: bool,
     /// Any fetch keeps a follower in the ISR, even if it never catches up.

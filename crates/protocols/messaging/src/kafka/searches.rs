@@ -2,7 +2,7 @@
 //! tempting fix for that rule.
 
 use quorum_common::faults::{ONE_WIPE, crashes, fires, targeted};
-use quorum_kernel::{Fault, Mutant, SearchPlan};
+use quorum_kernel::{Fault, Method, Mutant, SearchPlan};
 
 use super::Config;
 
@@ -51,6 +51,10 @@ const CONFUSED: &str = "
     deliver n4>n2 Fetch#2; deliver n2>n4 Records#1; deliver n4>n2 Fetch#3
 ";
 
+/// Only a sweep checks that every request gets an answer.
+const TIMED_REQUESTS: SearchPlan =
+    SearchPlan { servers: 4, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
+
 pub const MUTANTS: &[Mutant<Config>] = &[
     // Jepsen, 2013. It was the default until Kafka 0.11.
     targeted("unclean-election", "no-lost-writes", plan(LAGGING, 2), |config| config.bugs.unclean_election = true),
@@ -93,4 +97,5 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     targeted("confirms-retries-early", "no-lost-writes", SearchPlan { servers: 3, ..plan(UNCOPIED, 2) }, |config| {
         config.bugs.confirms_retries_early = true;
     }),
+    Mutant::new("sends-ahead", "requests-answered", TIMED_REQUESTS, |config| config.bugs.sends_ahead = true),
 ];

@@ -124,7 +124,7 @@ impl Inspect for Kafka {
         ),
         Rule::new("flush", &[]),
         Rule::new("restart", &["last-replica-standing"]),
-        Rule::new("client", &[]),
+        Rule::new("client", &["sends-ahead"]),
     ];
     const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
 

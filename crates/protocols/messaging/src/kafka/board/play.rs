@@ -20,6 +20,7 @@ impl Playable for Kafka {
         &["produce", "confirmation", "refusal", "read", "records", "fetch", "copy", "mark", "news"];
     const NEEDED_RULES: NeededRules = &[
         ("retry", &["not-idempotent", "forgets-committed", "confirms-retries-early"]),
+        ("next", &["sends-ahead"]),
         ("minimum", &["commits-below-minimum"]),
         ("list", &["shrinks-isr-alone", "rejoins-early", "last-replica-standing"]),
         ("elect", &["unclean-election", "elects-longest-log"]),

@@ -17,6 +17,7 @@ kafka-mutant-commits-below-minimum = the leader commits the records that it has 
 kafka-mutant-shrinks-isr-alone = the leader stops waiting for a lagging follower before the controller has removed it from the ISR
 kafka-mutant-rejoins-early = a follower rejoins the ISR as soon as it fetches, even if it lacks committed records
 kafka-mutant-confirms-retries-early = the leader confirms a retried record at once, even if no follower has it yet
+kafka-mutant-sends-ahead = a producer sends its next record without waiting, although the leader only answers its latest one, so an earlier one is never confirmed
 kafka-setting-partitions = Partitions
 kafka-setting-acks = The producer waits for
 kafka-setting-min-isr = Minimum ISR
@@ -121,7 +122,7 @@ kafka-rule-flush-about = As a broker, never wait for the disk when you change a 
 kafka-rule-restart = Restart.
 kafka-rule-restart-about = As a broker, increment your start count, and wait for the controller’s metadata. As the controller, remove a restarted broker from the ISR and the eligible replicas, even if it’s the last one. It might have lost records.
 kafka-rule-client = Client.
-kafka-rule-client-about = Number each request, and send it to the partition’s leader until you get an answer. After a timeout, try the next broker. With acks=0, send a record once and don’t wait.
+kafka-rule-client-about = Number each request, and send it to the partition’s leader until you get an answer. Only then send the next one. After a timeout, try the next broker. With acks=0, send a record once and don’t wait.
 
 kafka-letter-produce = Store “{ $item }”
 kafka-letter-produced = It’s stored

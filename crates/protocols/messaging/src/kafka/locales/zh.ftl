@@ -17,6 +17,7 @@ kafka-mutant-commits-below-minimum = 即使 ISR 已经缩小到下限以下，�
 kafka-mutant-shrinks-isr-alone = 控制器还没把落后的跟随者移出 ISR，领导者就不再等它
 kafka-mutant-rejoins-early = 跟随者一来拉取就重新加入 ISR，哪怕它还缺少已提交的记录
 kafka-mutant-confirms-retries-early = 领导者立刻确认重发的记录，哪怕还没有跟随者复制它
+kafka-mutant-sends-ahead = 生产者不等确认就发送下一条记录，可领导者只回复它最新的那一条，因此较早的记录永远得不到确认
 kafka-setting-partitions = 分区数
 kafka-setting-acks = 生产者等待
 kafka-setting-min-isr = 最小 ISR
@@ -117,7 +118,7 @@ kafka-rule-flush-about = 作为 broker，修改日志时从不等待磁盘。操
 kafka-rule-restart = 重启。
 kafka-rule-restart-about = 作为 broker，把启动次数加 1，等待控制器的元数据。作为控制器，把重启过的 broker 移出 ISR 和合格副本，哪怕它是最后一个，因为它可能丢了记录。
 kafka-rule-client = 客户端。
-kafka-rule-client-about = 给每个请求编号，反复发给分区的领导者，直到得到回复。超时就换下一个 broker。acks=0 时，记录只发一次，不等回复。
+kafka-rule-client-about = 给每个请求编号，反复发给分区的领导者，直到得到回复，然后才发下一个。超时就换下一个 broker。acks=0 时，记录只发一次，不等回复。
 
 kafka-letter-produce = 请保存“{ $item }”
 kafka-letter-produced = 已保存
