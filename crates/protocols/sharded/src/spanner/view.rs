@@ -43,6 +43,8 @@ pub enum Predicate {
     Prepared(NodeId),
     /// This server has logged its decision to commit, but not yet applied it.
     Committing(NodeId),
+    /// This server's announcement of a commit is on its way to the other group.
+    Announces(NodeId),
     /// This server leads its group.
     Leads(NodeId),
     /// A client's last `read` has returned these values.
@@ -68,6 +70,10 @@ impl ProtocolCondition<Spanner> for Predicate {
             Self::Locked(id) => on(id).is_some_and(is_locked),
             Self::Prepared(id) => on(id).is_some_and(|it| it.locks.prepared_write().is_some()),
             Self::Committing(id) => on(id).is_some_and(Tablet::is_committing),
+            Self::Announces(id) => world.in_flight().any(|mail| {
+                let is_commit = matches!(mail.message, Message::Own(Body::Outcome { timestamp: Some(_), .. }));
+                is_commit && mail.from == id && !mail.to.is_client()
+            }),
             Self::Leads(id) => {
                 matches!(member(world, id).and_then(|node| node.state), Some(State::Server(it)) if it.member.leads())
             }
