@@ -1,7 +1,7 @@
 # Builds the site, and publishes it to GitHub Pages.
 # In your fork, choose "GitHub Actions" under Settings → Pages → Source.
-# Your own lessons are published as the copies for students. To publish their solutions, set the repository variable
-# QUORUM_SOLUTIONS to 1. To leave out those of all lessons, set QUORUM_CLASS to 1.
+# A fork is public, so don't add lessons whose solutions have to stay private. The site has added lessons as copies for
+# students, unless the repository variable QUORUM_SOLUTIONS is 1. To leave out all solutions, set QUORUM_CLASS to 1.
 name: Publish the site
 
 on:

@@ -76,7 +76,9 @@ fn an_instructor_makes_a_game_assigns_it_grades_it_and_presents_it(page: &Page) 
     page.must_be_accessible("a game in the editor");
 
     page.click("[data-action=assign]");
-    let (for_students, original) = (field(page, "lesson-link"), page.downloaded(&folder.join("Votes.json")));
+    page.click("[data-action=ungraded]");
+    let original = page.download("[data-action=download-lesson]", &folder.join("Votes.json"));
+    let for_students = field(page, "lesson-link");
     let game = Lesson::parse(&original).expect("a lesson");
     assert_eq!(Vec::from_iter(game.steps.iter().map(|step| step.par())), [Some(2), None, Some(2)]);
 

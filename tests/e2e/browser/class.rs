@@ -69,15 +69,14 @@ fn write_lesson(page: &Page, root: &Path) -> String {
         printed.lines().take(3).collect::<Value>()
     );
     page.press("Escape");
-    open(&LESSON.replace("\"controls\"", "\"any-seed\": true, \"controls\""), TEXT);
+    let with_hints = LESSON.replace("\"minutes\"", "\"allow-hints\": true, \"minutes\"");
+    open(&with_hints.replace("\"controls\"", "\"any-seed\": true, \"controls\""), TEXT);
     page.click("[data-action=check-draft]");
     page.see("[data-problems='0']");
     page.press("Escape");
     enter_name(page, "T");
     page.use_menu("teach");
-    let without_hints = field(page, "lesson-link");
-    page.click("[name=allow-hints]");
-    page.until("another link", "one('[name=lesson-link]')?.value.length > arg", without_hints.len());
+    page.click("[data-action=ungraded]");
     let link = field(page, "lesson-link");
     page.must_be_accessible("the tools for instructors");
     link
@@ -145,6 +144,7 @@ fn a_lesson_goes_from_the_instructor_to_the_students_and_back(page: &Page) {
 
 fn compare_grades(page: &Page, root: &Path) {
     page.see("[data-file='my-lesson-Ada.json'] .solved");
+    page.read("[data-caveat]", "its answers were public");
     page.see("[data-file='bob.txt'] .not-solved");
     page.see("[data-file='tampered.json'] .no-replay");
     page.must_be_accessible("the grades");

@@ -3,6 +3,7 @@
 mod access;
 mod asking;
 mod assigned;
+mod assignments;
 mod board;
 mod broken;
 mod by_hand;

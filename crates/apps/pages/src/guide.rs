@@ -23,7 +23,7 @@ const FILES: [(&str, &str, &str); 7] = [
 ];
 
 /// The files that follow the guide's `README`, in order.
-const GUIDE_PARTS: [&str; 5] = ["writing", "assigning", "grading", "format", "levels"];
+const GUIDE_PARTS: [&str; 4] = ["writing", "class", "format", "levels"];
 
 pub fn pages() -> Result<Vec<Page>> {
     let page = |&(file, path, language): &(&str, &str, &str)| {

@@ -1,4 +1,4 @@
-//! Keeps a student's program away from everything that isn't its own. `docs/teaching/grading.md` says what
+//! Keeps a student's program away from everything that isn't its own. `docs/teaching/format.md` says what
 //! remains open.
 
 use std::{
