@@ -152,7 +152,7 @@ fn a_set_with_the_clock_is_assigned_without_a_name_and_has_no_search(page: &Page
 fn a_labs_published_solution_earns_nothing(page: &Page) {
     let folder = empty_folder("assignment-of-a-lab");
     page.go("lessons/lab-lock/");
-    page.see(".workshop .cm-editor");
+    page.see(".workshop .editor");
     page.use_menu("teach");
     page.follow(&assign(page, &folder).1);
     begin(page);
