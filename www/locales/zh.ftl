@@ -920,16 +920,16 @@ print-one-variation = 在网站上，每名学生的局面由其姓名决定。�
 print-impossible = 做不到。
 print-right = ✓ 正确答案：
 print-wait = 播放 { MS($us) }。
-print-until = 播放 { MS($us) }，直到发生这件事：{ $event }
-print-run-to = 等{ $letter }走到半路。
+print-until = 播放 { MS($us) }，直到发生这件事：{ $event }。
+print-run-to = 等 { $letter }走到半路。
 print-to-goal = 继续播放，直到达成目标。
 print-press = 点击“{ $button }”。
 print-request = 让 { $node } 发出请求“{ $request }”。
-print-delay = 把{ $letter }延迟 { $ms } ms。
+print-delay = 把 { $letter }延迟 { $ms } ms。
 print-on-letter = { $verb ->
-    [deliver] 投递{ $letter }。
-    [duplicate] 把{ $letter }重复一次。
-   *[drop] 丢弃{ $letter }。
+    [deliver] 投递 { $letter }。
+    [duplicate] 把 { $letter }重复一次。
+   *[drop] 丢弃 { $letter }。
   }
 print-on-node = { $verb ->
     [restart] 重启 { $node }。
@@ -944,7 +944,7 @@ print-on-link = { $verb ->
     [heal] 恢复 { $link } 的链路。
    *[cut] 切断 { $link } 的链路。
   }
-print-cause = 让这件事发生：{ $event }
+print-cause = 让这件事发生：{ $event }。
 
 # The text of www/index.html, for loading and failures. Each message has to be one line without arguments.
 broken-title = 页面出错了

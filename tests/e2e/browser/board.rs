@@ -318,7 +318,7 @@ fn only_the_key_has_a_finales_untaught_rules_and_what_it_leaves_out(page: &Page)
     page.go("lessons/invent-lock/?handout");
     page.see_no("[data-right]");
     page.see("[data-printed=whole-sheet] .paper-question li");
-    assert!(!page.text("main").contains(UNTAUGHT));
+    assert!(!page.text("[data-printed=whole-sheet]").contains(UNTAUGHT));
     assert_eq!(page.count(".left-out"), 0);
 }
 

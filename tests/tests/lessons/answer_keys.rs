@@ -54,7 +54,7 @@ fn no_solution_has_code_in_it() {
             let has_name =
                 |word: &str| word.parse::<NodeId>().is_ok() && names.get(word).is_some_and(|it| !it.contains(word));
             for sentence in sentences {
-                let is_code = sentence.starts_with('[') || sentence.ends_with(' ') || sentence.contains("{\"");
+                let is_code = sentence.starts_with('[') || sentence.ends_with(": .") || sentence.contains("{\"");
                 let has_id = sentence.split(|c: char| !c.is_ascii_alphanumeric()).any(has_name);
                 assert!(!is_code && !has_id, "{id}, {}: {sentence}", step.id());
             }

@@ -460,7 +460,7 @@ print-one-variation = On the site, each student’s name picks other positions. 
 print-impossible = It can’t be done.
 print-right = ✓ Correct:
 print-wait = Play for { MS($us) }.
-print-until = Play for { MS($us) }, until this happens: { $event }
+print-until = Play for { MS($us) }, until this happens: { $event }.
 print-run-to = Wait until { $letter } is halfway.
 print-to-goal = Play until you reach the goal.
 print-press = Press “{ $button }”.
@@ -484,7 +484,7 @@ print-on-link = { $verb ->
     [heal] Heal the link { $link }.
    *[cut] Cut the link { $link }.
   }
-print-cause = Make this happen: { $event }
+print-cause = Make this happen: { $event }.
 
 ## Puzzles, fixes, medals, incidents and the map
 rules-title = The rules of the correct protocol

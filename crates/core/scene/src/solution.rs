@@ -107,7 +107,7 @@ fn waiting(waits: &[Move], (event, mut since_us): (u32, u64), until_us: u64, sce
 
 fn headline(scene: &Scene, event: u32) -> String {
     let sentences = scene.events.iter().filter(|it| it.index == event).flat_map(|it| it.headline.iter());
-    Vec::from_iter(sentences.map(say)).join(" ")
+    Vec::from_iter(sentences.map(|text| say(text).trim_end_matches(['.', '。']).to_owned())).join(" · ")
 }
 
 fn letter(flight: &FlightView, scene: &Scene) -> String {

@@ -13,6 +13,7 @@ use yew::{ContextProvider, Html, html};
 use crate::{
     files::LessonFiles,
     lesson::ProseRenderer,
+    platform::without_chinese_gaps,
     timed::{
         board::FloorProps,
         lesson::{breaking, controls, turn},
@@ -98,7 +99,7 @@ fn draw_step(
                 { question(asked, step, &played.after, with_answers, &renderer) }
             }
             if !solution.is_empty() {
-                <div class="prose solution"><b>{ t!("print-solution") }</b><ol>{ for solution.iter().map(|sentence| html! { <li>{ sentence.clone() }</li> }) }</ol></div>
+                <div class="prose solution"><b>{ t!("print-solution") }</b><ol>{ for solution.iter().map(|sentence| html! { <li>{ without_chinese_gaps(sentence) }</li> }) }</ol></div>
             }
             if shows_result { <div class="prose">{ renderer.blocks(&section.then) }</div> }
         </section>
