@@ -2243,6 +2243,7 @@ editor-yes = 会
 editor-no = 不会
 editor-ask-fix = 什么能挡住你的攻击？
 editor-fix-about = 请用你自己的话描述每个修复，别让正确答案太显眼。
+editor-no-points = 成绩表会列出学生的首次作答，但它无法核实，所以不计分。
 editor-fix = 改动的内容
 editor-fix-nothing = 什么都不改。
 editor-fix-correct = 使用正确的协议。

@@ -100,6 +100,7 @@ fn a_game_is_assigned_and_only_its_key_grades_it(page: &Page) {
     change_browser(page);
     page.follow(&link);
     begin(page);
+    page.see(".playfield .move");
     for (index, step) in key.steps.iter().enumerate().filter(|(_, step)| step.is_personal()) {
         page.click(&format!("[data-go-step={}]", step.id()));
         page.see(&format!("[data-step={}] .playfield .move", step.id()));

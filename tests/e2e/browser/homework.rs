@@ -37,7 +37,7 @@ fn homework_has_no_hints_and_hands_in_a_call_without_judging_it(page: &Page) {
     page.click("[data-action=take-back]");
     solve(page, &own(&name), 0, || {});
     page.click("[data-action=hand-in]");
-    page.read(&format!("[data-work={step}]"), "your answer");
+    page.read(&format!("[data-work={step}]"), "it can’t be done, but could with");
     let stored = page.value("localStorage[arg]", format!("quorum.work.{SET}.{}", set.edition()));
     let work = HandIn::parse(stored.as_str().expect("a text")).expect("a hand-in");
     assert!(work.steps[step].first_answer.as_ref().is_some_and(|id| game.is_reason(board, 0, id) == Ok(true)));

@@ -151,6 +151,7 @@ editor-yes = Yes
 editor-no = No
 editor-ask-fix = What stops your attack?
 editor-fix-about = Say what each fix does in your own words, so that the right one doesn’t stand out.
+editor-no-points = The grades list a student’s first answer, but it can’t be verified, so it earns no point.
 editor-fix = What it changes
 editor-fix-nothing = Change nothing.
 editor-fix-correct = Use the correct protocol.
