@@ -1,5 +1,6 @@
 //! Lessons, progress, drafts and other files: how they're fetched, opened and stored.
 
+mod answer;
 mod captions;
 mod drafts;
 mod glossary;
@@ -14,6 +15,7 @@ mod steps;
 mod terms;
 mod work;
 
+pub use answer::answer_words;
 pub use captions::Captions;
 pub use drafts::{delete_draft, draft_ids, load_draft, save_draft};
 pub use glossary::{fetch_glossary, use_glossary};

@@ -17,7 +17,7 @@ use super::{
     words::{Words, line, sentence},
 };
 use crate::{
-    lesson::answer_words,
+    files::answer_words,
     widgets::{draw_icon, on_single_click},
 };
 

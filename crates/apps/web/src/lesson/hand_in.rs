@@ -4,12 +4,9 @@ use quorum_lesson::{HandIn, Receipt, Step, StepWork, clean_name, plain_id, task_
 use quorum_scene::{StepMark, link::ADDRESS_SAFE};
 use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_state};
 
-use super::{
-    answer::answer_words,
-    name_form::{id_field, name_field},
-};
+use super::name_form::{id_field, name_field};
 use crate::{
-    files::{LessonFiles, Work},
+    files::{LessonFiles, Work, answer_words},
     platform::{Loaded, Route, pack, use_task},
     widgets::{CopyField, Modal, draw_icon},
 };

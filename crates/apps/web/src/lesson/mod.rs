@@ -1,6 +1,5 @@
 //! What games and lessons with a clock share: their text, their menu, their banners and their dialogs.
 
-mod answer;
 mod banners;
 mod bar;
 mod cast;
@@ -20,7 +19,6 @@ use yew::{Callback, Html, html};
 
 use self::hand_in::HandInDialog;
 pub use self::{
-    answer::answer_words,
     banners::{draft_banner, edition_banner},
     bar::{LessonBar, menu_step},
     cast::WithCast,

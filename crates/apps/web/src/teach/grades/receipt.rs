@@ -3,7 +3,7 @@
 use quorum_lesson::{HandIn, StepWork};
 use yew::{Html, html};
 
-use crate::{lesson::answer_words, platform::HandInFile};
+use crate::{files::answer_words, platform::HandInFile};
 
 /// The last of these hand-ins, if all of them are one student's, and for an assignment.
 pub fn own_hand_in(files: &[HandInFile]) -> Option<HandIn> {

@@ -4,8 +4,7 @@ use quorum_lesson::StepWork;
 use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
-    files::LessonFiles,
-    lesson::answer_words,
+    files::{LessonFiles, answer_words},
     platform::{Route, pack, use_task, use_translation},
     widgets::{Modal, draw_code, when_loaded},
 };
