@@ -35,12 +35,18 @@ fn begin(page: &Page) {
     page.press("Enter");
 }
 
-/// Wins Ada's own position in the open level.
+/// Wins Ada's own position in the open level, or says why it can't be won.
 fn win(page: &Page, key: &Lesson, index: usize) {
     let seed = HandIn { student: "s1".to_owned(), ..HandIn::new(&key.id) }.seed_in(key);
     let game = key.clone().with_seed(seed).game().expect("a game");
     let board = quorum_protocols::boards().into_iter().find(|it| it.id == key.scenario.protocol).expect("a board");
-    let Solution::Moves(moves) = game.arena(board, index).expect("a level").solve(&[]) else { panic!("no win") };
+    let Solution::Moves(moves) = game.arena(board, index).expect("a level").solve(&[]) else {
+        let mut reasons = game.steps[index].level().expect("a level").reasons.iter();
+        let reason = reasons.find(|id| game.is_reason(board, index, id) == Ok(true)).expect("a reason");
+        page.click("[data-action=give-up]");
+        page.click(&format!("[data-choice={reason}]"));
+        return page.see("[data-action=take-back]");
+    };
     for label in moves {
         page.until(&label, "one(arg) != null && (one(arg).click(), true)", format!("[data-move='{label}']"));
         settle(page);
@@ -60,8 +66,17 @@ fn a_student_hands_in_a_rule_without_a_verdict_and_no_address_helps(page: &Page)
     bundle.add_text("en.md", &page.site_file("lessons/invent-raft/en.md"));
     let mut game: Value = bundle.json.parse().expect("JSON");
     game["steps"].as_array_mut().expect("steps").drain(1..12);
-    let (json, texts, published) = (game.to_string(), bundle.texts, Vec::new());
-    let order = Order { json, texts, seed: 1, has_hints: false, counts_all: false, is_public: true, published };
+    let (json, texts, companion) = (game.to_string(), bundle.texts, None);
+    let order = Order {
+        json,
+        texts,
+        seed: 1,
+        has_hints: false,
+        counts_all: false,
+        gives_partial_credit: false,
+        is_public: true,
+        companion,
+    };
     let json = quorum_dispatch::assign(&order).expect("a key");
     let (key, payload) = (Lesson::parse(&json).expect("a key"), quorum_sim::link::pack(&for_students(&json)));
 
@@ -101,7 +116,7 @@ fn a_game_is_assigned_and_only_its_key_grades_it(page: &Page) {
     page.follow(&link);
     begin(page);
     page.see(".playfield .move");
-    for (index, step) in key.steps.iter().enumerate().filter(|(_, step)| step.is_personal()) {
+    for (index, step) in key.steps.iter().enumerate().filter(|(index, _)| *index == 2 || *index >= 10) {
         page.click(&format!("[data-go-step={}]", step.id()));
         page.see(&format!("[data-step={}] .playfield .move", step.id()));
         win(page, &key, index);
@@ -139,6 +154,7 @@ fn a_game_is_assigned_and_only_its_key_grades_it(page: &Page) {
 fn a_set_with_the_clock_is_assigned_without_a_name_and_has_no_search(page: &Page) {
     page.go("lessons/problems-time/");
     page.click("[data-action=teach]");
+    page.click("[name=count-all]");
     let (key, link) = assign(page, &empty_folder("assignment-of-a-set"));
     assert_eq!(key.points(), 2);
     page.follow(&format!("{link}?step=choose-one"));
@@ -162,4 +178,20 @@ fn a_labs_published_solution_earns_nothing(page: &Page) {
     page.click("[data-action=hand-in]");
     page.follow(&field(page, "hand-in-link"));
     page.read("tbody", "published with the lab");
+}
+
+#[browser_test(LAPTOP.still())]
+#[ignore = "it starts every family's search program"]
+fn a_game_on_each_board_can_be_assigned(page: &Page) {
+    let curriculum = quorum_lesson::Curriculum::parse(&page.site_file("lessons/index.json")).expect("an index");
+    let games = Vec::from_iter(curriculum.lessons().map(crate::walk::lesson).filter(|it| it.is_game()));
+    let folder = empty_folder("assignments");
+    for board in quorum_protocols::boards() {
+        let on_board = games.iter().filter(|it| it.scenario.protocol == board.id && !it.has_variations());
+        let Some(game) = on_board.min_by_key(|it| it.steps.len()) else { continue };
+        page.go(&format!("lessons/{}/", game.id));
+        page.see(".game-view");
+        page.use_menu("teach");
+        assert!(assign(page, &folder).0.id.starts_with(&game.id));
+    }
 }

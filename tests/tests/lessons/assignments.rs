@@ -10,7 +10,7 @@ use quorum_board::{
 };
 use quorum_lesson::{
     Bundle, HandIn, Lesson, Receipt, StepGrade, StepWork,
-    assignment::{Order, check_key, for_students},
+    assignment::{Order, check_key, companion, for_students},
     grader_copy,
 };
 use quorum_scene::{Gradebook, GradedFile, Roster, RosterMember, i18n::say, read_lesson, refuse_classmates_files};
@@ -23,12 +23,25 @@ const SET: &str = "problems-locks";
 static GAME_KEY: LazyLock<String> = LazyLock::new(|| assign(&order(GAME)));
 static SET_KEY: LazyLock<String> = LazyLock::new(|| assign(&order(SET)));
 
-fn order(id: &str) -> Order {
+fn bundle(id: &str) -> Bundle {
     let mut bundle = Bundle::new(source(id));
     ["en.md", "zh.md"].iter().for_each(|name| bundle.add_text(name, &file(&format!("{id}/{name}"))));
     bundle.attach(|name| Some(file(&format!("{id}/{name}"))));
-    let Bundle { json, texts } = bundle;
-    Order { json, texts, seed: 1, has_hints: false, counts_all: false, is_public: true, published: Vec::new() }
+    bundle
+}
+
+fn order(id: &str) -> Order {
+    let (Bundle { json, texts }, companion) = (bundle(id), companion(&lesson(id)).map(|id| bundle(&id)));
+    Order {
+        json,
+        texts,
+        seed: 1,
+        has_hints: false,
+        counts_all: false,
+        gives_partial_credit: false,
+        is_public: true,
+        companion,
+    }
 }
 
 fn assign(order: &Order) -> String {
@@ -117,18 +130,21 @@ fn neither_the_reasons_nor_the_order_says_whether_a_position_can_be_won() {
 
 #[test]
 fn a_games_public_solutions_earn_nothing_and_a_level_that_everybody_gets_is_only_done() {
-    let (key, public) = (parse(&GAME_KEY), lesson(GAME).game().expect("a game"));
     assert_opens(&GAME_KEY);
-    assert!(key.points() >= 6, "{}", key.points());
-    for id in 0..5 {
-        let (mut hand_in, game) = student(&key, &format!("s{id}"));
-        for (index, step) in key.steps.iter().enumerate().filter(|(_, step)| step.par().is_some()) {
-            let moves = game.arena(board(&key), index).expect("a level").repeat(&win(&key, &public, index)).moves;
-            let rule = step.level().and_then(right_rule);
-            hand_in.add(step.id(), StepWork { rule, ..StepWork::of_moves(&moves) });
+    let own = Vec::from_iter(parse(&GAME_KEY).own_positions());
+    assert_eq!((own, parse(&GAME_KEY).graded_rules().count()), (vec![10, 11, 12], 5), "the levels of its problem set");
+    for (id, json) in [(GAME, GAME_KEY.clone()), ("kafka-acks", assign(&order("kafka-acks")))] {
+        let (key, public) = (parse(&json), lesson(id).game().expect("a game"));
+        assert!(key.own_positions().count() > 0, "{id}");
+        for student_id in 0..5 {
+            let (mut hand_in, game) = student(&key, &format!("s{student_id}"));
+            for (index, level) in super::games::levels(&public).filter(|(_, level)| level.par.is_some()) {
+                let moves = game.arena(board(&key), index).expect("a level").repeat(&win(&key, &public, index)).moves;
+                hand_in.add(&level.id, StepWork { rule: right_rule(level), ..StepWork::of_moves(&moves) });
+            }
+            let results = grade(&json, &hand_in);
+            assert!(!results.contains(&StepGrade::Solved) && results.contains(&StepGrade::Done), "{results:?}");
         }
-        let results = grade(&GAME_KEY, &hand_in);
-        assert!(!results.contains(&StepGrade::Solved), "{results:?}");
     }
     let key = assign(&order("what-can-go-wrong"));
     let (lesson, everything) = (parse(&key), assign(&Order { counts_all: true, ..order("what-can-go-wrong") }));
@@ -137,6 +153,15 @@ fn a_games_public_solutions_earn_nothing_and_a_level_that_everybody_gets_is_only
         let (mut hand_in, game) = student(&parse(&key), "s1");
         hand_in.add(lesson.steps[shared].id(), StepWork::of_moves(&win(&lesson, &game, shared)));
         assert_eq!(grade(&key, &hand_in)[shared], expected);
+    }
+}
+
+/// A win, or else the reason why there's none.
+fn right_answer(key: &Lesson, game: &Game, index: usize) -> StepWork {
+    let mut reasons = game.steps[index].level().expect("a level").reasons.iter();
+    match reasons.find(|id| game.is_reason(board(key), index, id) == Ok(true)) {
+        Some(reason) => StepWork { first_answer: Some(reason.clone()), ..StepWork::default() },
+        None => StepWork::of_moves(&win(key, game, index)),
     }
 }
 
@@ -158,7 +183,7 @@ fn a_student_writes_each_rule_without_a_verdict_and_the_grader_attacks_it() {
     let (empty, game) = student(&key, "s1");
     let (mut kinds, mut others_won) = (BTreeSet::new(), empty.clone());
     for (index, step) in key.steps.iter().enumerate().filter(|(_, step)| step.is_personal()) {
-        others_won.add(step.id(), StepWork::of_moves(&win(&key, &game, index)));
+        others_won.add(step.id(), right_answer(&key, &game, index));
     }
     for (nth, (index, step)) in key.graded_rules().enumerate() {
         let repair = step.level().and_then(|level| level.repair.as_ref()).expect("a repair");
@@ -184,6 +209,8 @@ fn a_student_writes_each_rule_without_a_verdict_and_the_grader_attacks_it() {
             assert_ne!(grade(&GAME_KEY, &hand_in)[key.steps.len() + nth], StepGrade::Solved, "it needs a win");
             hand_in.add(step.id(), StepWork::of_moves(&screen.saved.moves));
             assert_eq!(grade(&GAME_KEY, &hand_in)[key.steps.len() + nth] == StepGrade::Solved, holds, "{answer:?}");
+            hand_in.steps.retain(|id, _| id == step.id() && !step.is_personal());
+            assert_ne!(grade(&GAME_KEY, &hand_in)[key.steps.len() + nth], StepGrade::Solved, "it needs own wins");
             screens.push((screen.frames, screen.rules, screen.is_done, screen.first_answer, screen.replay));
         }
         assert!(screens[0] == screens[1], "{}", step.id());
@@ -198,7 +225,8 @@ fn the_file_for_students_has_no_answers() {
     for key in [&*GAME_KEY, &*SET_KEY] {
         let (theirs, key) = (for_students(key), parse(key));
         let seed = &key.assignment.as_ref().expect("its terms").seed;
-        for secret in [seed, "generator", "\"attacks\"", "\"points\"", "#### Hint", "#### Miss", "\"> (", "blocker"] {
+        for secret in [seed, "generator", "\"attacks\"", "\"published\"", "#### Hint", "#### Miss", "\"> (", "blocker"]
+        {
             assert!(!theirs.contains(secret), "{secret}");
         }
         assert!(theirs.split("\"par\":").skip(1).all(|rest| rest.starts_with('0')));
@@ -243,7 +271,7 @@ fn only_its_own_unchanged_key_grades_a_hand_in() {
     let (key, (hand_in, _)) = (parse(&SET_KEY), student(&parse(&SET_KEY), "s1"));
     for wrong in [source(SET), for_students(&SET_KEY), GAME_KEY.clone()] {
         let why = say(&quorum_dispatch::grade(&wrong, &hand_in.write()).expect_err("no grade"));
-        assert!(why.contains(&format!("only its own key can grade it: {}-key.json", key.id)), "{why}");
+        assert!(why.contains(&format!("with its own key: {}-key.json", key.id)), "{why}");
     }
     let nameless = HandIn { student: "00".to_owned(), ..hand_in };
     assert_eq!(quorum_dispatch::grade(&SET_KEY, &nameless.write()).expect_err("no grade").id, "hand-in-no-id");
@@ -315,7 +343,8 @@ fn an_id_has_to_be_its_uploaders() {
 
 #[test]
 fn a_set_with_the_clock_gets_tasks_of_its_own_and_gradescope_hides_every_result() {
-    let key = assign(&order("problems-time"));
+    assert_eq!(parse(&assign(&order("problems-time"))).points(), 0, "the public solutions work with other names");
+    let key = assign(&Order { counts_all: true, ..order("problems-time") });
     assert_works(&key);
     let (lesson, public) = (parse(&key), lesson("problems-time"));
     assert_eq!(lesson.points(), 2);
@@ -335,9 +364,7 @@ fn a_set_with_the_clock_gets_tasks_of_its_own_and_gradescope_hides_every_result(
 
 #[test]
 fn a_labs_key_fixes_its_tests_whatever_a_hand_ins_format_is() {
-    let mut order = Order { is_public: false, ..order("lab-lock") };
-    order.json = order.json.replacen("\"contract\"", "\"partial-credit\": {}, \"contract\"", 1);
-    let key = assign(&order);
+    let key = assign(&Order { is_public: false, gives_partial_credit: true, ..order("lab-lock") });
     let code = file("lab-lock/solution.js").replace("queue.push(client)", "queue.length < 20 && queue.push(client)");
     assert_opens(&key);
     let mut hand_in = HandIn { format: 1, student: "s1".to_owned(), ..HandIn::new(&parse(&key).id) };
@@ -349,13 +376,13 @@ fn a_labs_key_fixes_its_tests_whatever_a_hand_ins_format_is() {
 
 #[test]
 #[ignore = "it assigns all lessons"]
-fn every_lesson_can_be_assigned_and_each_problem_set_has_points() {
+fn every_lesson_can_be_assigned_and_each_one_with_generators_has_points() {
     for id in curriculum().lessons() {
         let key = assign(&order(id));
         assert_opens(&key);
-        if id.starts_with("problems-") {
+        if id.starts_with("problems-") || lesson(id).practice.is_some() {
             assert_works(&key);
-            assert!(parse(&key).points() > 0, "{id}");
+            assert_eq!(parse(&key).points() > 0, lesson(id).is_game(), "{id}");
         }
     }
 }

@@ -8,7 +8,7 @@ use quorum_lesson::{
     assignment::{self, Order},
     prose::Prose,
 };
-use quorum_scene::{assignment_points, i18n::say};
+use quorum_scene::{i18n::say, rules_condition, step_title, step_worth};
 
 use crate::{Outcome, any_protocol, lesson_source::LessonSource, output, progress, site};
 
@@ -25,12 +25,15 @@ pub struct Assign {
     /// Also give points for the steps that are the same for everybody, or whose answers are public.
     #[arg(long)]
     count_all: bool,
+    /// In a lab, give a share of the point for each test that passes.
+    #[arg(long)]
+    partial_credit: bool,
     /// The site's address. With it, the command also prints the link for students.
     #[arg(long, value_name = "URL")]
     url: Option<String>,
 }
 
-pub fn assign(Assign { lesson: name, out, hints, count_all, url }: Assign) -> Result<Outcome> {
+pub fn assign(Assign { lesson: name, out, hints, count_all, partial_credit, url }: Assign) -> Result<Outcome> {
     let Bundle { json, texts } = original(&name)?;
     let lesson = Lesson::parse(&json)?;
     let english = texts.get("en").context("en.md is missing. Add the lesson’s text")?;
@@ -39,9 +42,12 @@ pub fn assign(Assign { lesson: name, out, hints, count_all, url }: Assign) -> Re
         bail!(say(&why));
     }
     let is_public = LessonSource::built_in(&lesson.id).is_some();
-    let published = assignment::repair_lesson(&lesson.id).filter(|_| is_public).map(|id| servers_in(&name, &id));
-    let (seed, has_hints, published) = (site::random()?, hints || lesson.allow_hints, published.unwrap_or_default());
-    let order = Order { json, texts, seed, has_hints, counts_all: count_all, is_public, published };
+    let companion = assignment::companion(&lesson).filter(|_| is_public);
+    let companion =
+        companion.and_then(|id| original(&name.with_file_name(&id)).or_else(|_| original(id.as_ref())).ok());
+    let (seed, has_hints, counts_all) = (site::random()?, hints || lesson.allow_hints, count_all);
+    let order =
+        Order { json, texts, seed, has_hints, counts_all, gives_partial_credit: partial_credit, is_public, companion };
     order.begin().map_err(|why| anyhow!("{}: {}", name.display(), say(&why)))?;
     if !is_built_in_game(&lesson) {
         let problems = progress::during("Checking the lesson", || any_protocol::check_json(&order.json));
@@ -74,12 +80,6 @@ fn is_built_in_game(lesson: &Lesson) -> bool {
     built_in.as_ref() == Some(lesson)
 }
 
-/// The code of the lesson with this ID, which is next to the lab.
-fn servers_in(lab: &Path, id: &str) -> Vec<String> {
-    let lesson = original(&lab.with_file_name(id)).ok().and_then(|bundle| Lesson::parse(&bundle.json).ok());
-    lesson.into_iter().flat_map(|lesson| lesson.files.into_values()).map(|lines| lines.join("\n")).collect()
-}
-
 fn write(key: &str, out: &Path, url: Option<&str>) -> Result<Outcome> {
     let lesson = Lesson::parse(key)?;
     let payload = quorum_sim::link::pack(&assignment::for_students(key));
@@ -88,11 +88,14 @@ fn write(key: &str, out: &Path, url: Option<&str>) -> Result<Outcome> {
     output::write(&key_file, key)?;
     output::write(&students_file, assignment::sealed(&lesson.id, &payload))?;
     let prose = Prose::read(&lesson.text["en"].join("\n")).map_err(|_| anyhow!("en.md has no title"))?.0;
-    for (title, worth) in assignment_points(&lesson, &prose) {
-        println!("  {title}: {}", say(&worth));
+    for index in 0..lesson.steps.len() {
+        println!("  {}: {}", step_title(&lesson, index, &prose), say(&step_worth(&lesson, index)));
     }
+    rules_condition(&lesson).inspect(|condition| println!("{}", say(condition)));
     match lesson.points() {
-        0 => println!("No step earns a point. To count those that are the same for everybody, add --count-all."),
+        0 => {
+            println!("No step earns a point. To count those whose answers can be looked up or copied, add --count-all.")
+        }
         points => println!("Points in all: {points}."),
     }
     println!("Give {} to your students. They drop it on the site.", students_file.display());

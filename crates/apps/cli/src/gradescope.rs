@@ -113,8 +113,7 @@ pub fn uploaded_project(
         hand_in.student = user.and_then(|user| user.ids().next()).unwrap_or_else(|| hand_in.name.clone());
     }
     let is_same = |other: HandIn| {
-        let (name, student, handed_in_ms) = (other.name.clone(), other.student.clone(), lesson.is_key().then_some(0));
-        let owner = Grade { name, student, handed_in_ms, ..Grade::default() };
+        let owner = Grade { name: other.name.clone(), student: other.student.clone(), ..Grade::default() };
         let has_code =
             |(step, own): (&String, &StepWork)| other.steps.get(step).is_some_and(|it| code(it).eq(code(own)));
         (&other.lesson, other.edition) == (&hand_in.lesson, hand_in.edition)
@@ -169,10 +168,10 @@ impl Uploaders {
         Ok(Some(all).filter(|all| !all.users.is_empty()))
     }
 
-    /// Refuses a classmate's file. In an assignment, a student's seed depends on the ID, so that has to be the uploader's.
-    /// Otherwise, it depends on the name, and the ID only counts if the names are in different scripts.
+    /// Refuses a classmate's file. If the ID has picked a student's tasks, it has to be the uploader's. Otherwise, the name
+    /// has to be, and the ID only counts if the names are in different scripts.
     pub fn check(&self, grade: Grade) -> Result<Grade, Text> {
-        if grade.handed_in_ms.is_some() {
+        if grade.is_by_id {
             let ids = || self.users.iter().flat_map(User::ids);
             if ids().any(|id| plain_id(&id) == plain_id(&grade.student)) {
                 return Ok(grade);

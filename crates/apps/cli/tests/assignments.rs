@@ -26,7 +26,7 @@ fn only_the_key_grades_and_the_draft_can_change() {
     assert_ne!(assign(&folder, "mine").0, id, "each assignment has its own ID");
     folder.write("in/ada.json", hand_in(&id, "s1", &json!({})));
     let grade = |args: &str, code| folder.run(format!("lesson grade in {args}").trim(), code);
-    assert_says(&grade("--key mine", 2), &["only its own key"]);
+    assert_says(&grade("--key mine", 2), &["with its own key"]);
     fs::remove_dir_all(folder.path("mine")).expect("removed");
     assert_says(&grade(&format!("--key {id}-key.json"), 0), &["Ada, 0 of"]);
     assert_says(&grade("", 2), &[&format!("{id}-key.json. Name it with --key")]);
@@ -52,12 +52,18 @@ fn a_published_solution_earns_nothing_and_gradescope_checks_the_id() {
     for (student, server, expected) in [
         ("017", "lab-lock/solution.js", "published with the lab"),
         ("ADA@example.edu", "repair-lock/tickets.js", "published with the lab"),
-        ("18", "lab-lock/starter.js", "knows you as ada@example.edu and 17"),
     ] {
         let steps = json!({ "lock": { "code": crate::ours(&format!("lessons/{server}")) } });
         folder.write("submission/a.json", hand_in(&id, student, &steps));
         folder.run(&format!("lesson grade submission --gradescope --key {id}-key.json"), 0);
         assert_says(&folder.read("grades/results.json"), &[expected, "\"score\": 0"]);
+    }
+    // Only an ID that picks a student's problems has to be right.
+    let (id, _) = assign(&folder, &format!("{ROOT}/lessons/problems-time"));
+    for (student, expected) in [("017", "\"output\": \"Ada"), ("18", "knows you as ada@example.edu and 17")] {
+        folder.write("submission/a.json", hand_in(&id, student, &json!({})));
+        folder.run(&format!("lesson grade submission --gradescope --key {id}-key.json"), 0);
+        assert_says(&folder.read("grades/results.json"), &[expected]);
     }
 }
 

@@ -3,6 +3,7 @@
 //! Both are lessons with an [`Assignment`](crate::Assignment). `quorum-play` generates their positions.
 
 mod key;
+mod practice;
 mod students;
 
 use std::collections::BTreeMap;
@@ -11,7 +12,7 @@ use quorum_kernel::{Text, text};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::{Lesson, LessonFault};
+use crate::{Bundle, Lesson, LessonFault};
 pub use key::{check_key, key_file};
 pub use students::{for_students, sealed, sealed_payload, students_file};
 
@@ -28,19 +29,24 @@ pub struct Order {
     pub has_hints: bool,
     /// Whether the steps that are the same for everybody earn points too.
     pub counts_all: bool,
+    /// Whether a lab gives a share of its point for each test that passes.
+    pub gives_partial_credit: bool,
     /// Whether anybody can read the lesson's answers.
     pub is_public: bool,
-    /// For a public lab: the code of other lessons that solves it too.
-    pub published: Vec<String>,
+    /// For a public lesson: its [`companion`], with its code attached.
+    pub companion: Option<Bundle>,
 }
 
 /// An assignment while its steps are being made.
 pub struct Making<'a> {
     /// What was asked for.
     pub order: &'a Order,
-    /// The lesson as its author wrote it.
+    /// The lesson as its author wrote it, and then the levels that it has borrowed.
     pub lesson: Lesson,
     json: Value,
+    texts: BTreeMap<String, String>,
+    /// The IDs of the levels from the game's problem set. They only stay if they get positions.
+    pub borrowed: Vec<String>,
     /// The IDs of the steps whose positions were generated for this assignment.
     generated: Vec<String>,
     /// See [`Assignment::published`](crate::Assignment::published).
@@ -61,7 +67,10 @@ impl Order {
             return Err(text!("assign-no-file", name));
         }
         let json = quorum_sim::saved::strict_json(&self.json).parse().expect("it's a lesson");
-        Ok(Making { order: self, lesson, json, generated: Vec::new(), published: Vec::new() })
+        let (texts, borrowed, generated, published) = (self.texts.clone(), Vec::new(), Vec::new(), Vec::new());
+        let mut making = Making { order: self, lesson, json, texts, borrowed, generated, published };
+        self.companion.iter().try_for_each(|set| making.borrow_levels(set))?;
+        Ok(making)
     }
 }
 
@@ -77,9 +86,10 @@ impl Making<'_> {
     }
 }
 
-/// The ID of the site's lesson whose repair tasks have more servers for this lab.
-pub fn repair_lesson(lab: &str) -> Option<String> {
-    Some(format!("repair-{}", lab.strip_prefix("lab-")?))
+/// The ID of another lesson that an assignment from one of the site's needs: a game's problem set, which has generators,
+/// or a lab's repair tasks, whose servers solve the lab too.
+pub fn companion(lesson: &Lesson) -> Option<String> {
+    lesson.practice.clone().or_else(|| Some(format!("repair-{}", lesson.id.strip_prefix("lab-")?)))
 }
 
 /// The fields of each step of this kind.

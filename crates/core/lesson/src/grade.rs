@@ -38,6 +38,12 @@ pub struct Grade {
     /// In an assignment: when the file was handed in. The last one counts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub handed_in_ms: Option<u64>,
+    /// Whether the student's ID has picked their tasks, so that it has to be their own.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub is_by_id: bool,
+    /// Why some right rules only count as done.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub withheld: Option<Text>,
 }
 
 /// The result of one step.

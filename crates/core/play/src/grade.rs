@@ -23,8 +23,9 @@ const LONG_RUN_MOVES: usize = 6;
 pub fn grade(protocol: &AnyProtocol, lesson: &Lesson, hand_in: &HandIn) -> Result<Grade, LessonFault> {
     let (assigned, lesson) = (lesson, lesson.clone().with_seed(hand_in.seed_in(lesson)));
     let handed_in_ms = lesson.is_key().then(|| hand_in.receipt.as_ref().map_or(0, |receipt| receipt.at_ms));
+    let is_by_id = assigned.is_key() && assigned.has_student_seeds();
     let (name, student) = (hand_in.name.clone(), hand_in.student.clone());
-    let mut grade = Grade { name, student, handed_in_ms, ..Grade::default() };
+    let mut grade = Grade { name, student, handed_in_ms, is_by_id, ..Grade::default() };
     let (nothing, game) = (StepWork::default(), lesson.game());
     for (index, step) in lesson.steps.iter().enumerate() {
         let work = hand_in.steps.get(step.id()).unwrap_or(&nothing);
@@ -46,22 +47,16 @@ pub fn grade(protocol: &AnyProtocol, lesson: &Lesson, hand_in: &HandIn) -> Resul
             (false, _) => self_reported(&step.ask, work),
         });
     }
-    let own =
-        (0..lesson.steps.len()).filter(|index| lesson.earns_point(*index) && assigned.steps[*index].is_personal());
-    let (won, lost): (Vec<_>, Vec<_>) = own.partition(|index| grade.steps[*index] == StepGrade::Solved);
     for ((index, step), game) in lesson.graded_rules().filter_map(|rule| Some((rule, game.as_ref()?))) {
-        // A rule is the same for everybody, so only a student's own wins show that it wasn't copied.
         grade.steps.push(match hand_in.steps.get(step.id()).and_then(|work| work.rule.as_deref()) {
             None => StepGrade::Missing,
             Some(_) if grade.steps[index] != StepGrade::Solved => StepGrade::NotSolved(text!("grade-rule-without-win")),
-            Some(_) if won.len() < lost.len() => {
-                StepGrade::NotSolved(text!("grade-rule-too-few-wins", won = won.len(), of = won.len() + lost.len()))
-            }
             Some(rule) => {
                 grade_rule(protocol.board()?, game, index, rule).map_err(|fault| fault_in(&lesson, (index, fault)))?
             }
         });
     }
+    withhold_rules(assigned, &mut grade);
     if lesson.is_key() {
         // Classmates who get the same position find the same moves.
         let is_telling = |id: &str| assigned.steps.iter().any(|step| step.id() == id && !step.is_personal());
@@ -69,6 +64,15 @@ pub fn grade(protocol: &AnyProtocol, lesson: &Lesson, hand_in: &HandIn) -> Resul
         grade.keep_points_of(&lesson);
     }
     Ok(grade)
+}
+
+/// Counts right rules as done, unless the student has won half of their [own positions](Lesson::own_positions).
+fn withhold_rules(lesson: &Lesson, grade: &mut Grade) {
+    let of = lesson.own_positions().count();
+    let won = lesson.own_positions().filter(|index| grade.steps[*index] == StepGrade::Solved).count();
+    for rule in grade.steps[lesson.steps.len()..].iter_mut().filter(|it| 2 * won < of && **it == StepGrade::Solved) {
+        (*rule, grade.withheld) = (StepGrade::Done, Some(text!("grade-rule-too-few-wins", won, of)));
+    }
 }
 
 fn grade_rule(board: AnyBoard, game: &Game, index: usize, rule: &str) -> Result<StepGrade, Fault> {

@@ -40,7 +40,7 @@ pub struct Wanted {
 /// Different positions for the level with this index, in an order that says nothing about them.
 ///
 /// With a generator, a quarter of them can't be won, if that many are found. Without one, they're a few moves from the
-/// level's own position, and can be won, but not with its shortest solution.
+/// level's own position, and need other moves than its shortest solution.
 pub fn positions(game: &Game, board: AnyBoard, index: usize, wanted: Wanted) -> Vec<LevelVariation> {
     let Some(level) = game.steps[index].level() else { return Vec::new() };
     let positions = Positions::new(game, board, index).searching(wanted.states_max);
@@ -185,6 +185,7 @@ impl Search<'_> {
             let Some(drawn) = drawn.filter(|drawn| !drawn.arena.repeat(&known).is_won) else { continue };
             if let Solution::Moves(way) = self.solve(&drawn)
                 && way.len() >= NEAR_PAR_MIN
+                && !is_like(&way, &known)
             {
                 let (par, reasons) = (Some(way.len() as u32), level.reasons.clone());
                 found.push(LevelVariation { par, reasons, ..drawn.position });
@@ -192,6 +193,20 @@ impl Search<'_> {
         }
         found
     }
+}
+
+/// Whether a win can be read off a known one: it only has moves of the same kinds, or it has all of those in their order.
+/// Which nodes make the moves doesn't count.
+fn is_like(way: &[String], known: &[String]) -> bool {
+    let kind = |label: &String| {
+        let words = label.split([' ', '>', '|', '#']).filter(|word| !word.ends_with(|c: char| c.is_ascii_digit()));
+        Vec::from_iter(words).join(" ")
+    };
+    let [way, known] = [way, known].map(|moves| Vec::from_iter(moves.iter().map(kind)));
+    let count = |moves: &[String], kind: &String| moves.iter().filter(|other| *other == kind).count();
+    let mut rest = way.iter();
+    way.iter().all(|kind| count(&way, kind) <= count(&known, kind))
+        || known.iter().all(|kind| rest.any(|other| other == kind))
 }
 
 /// Whether always pressing the first, the last or the next button wins.
@@ -215,4 +230,23 @@ pub fn set_positions(level: &mut serde_json::Value, positions: &[LevelVariation]
     let Some((own, others)) = positions.split_first() else { return };
     serde_json::json!(own).as_object().into_iter().flatten().for_each(|(name, value)| level[name] = value.clone());
     level["variations"] = serde_json::json!(others);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_win_is_like_a_known_one_in_another_order_with_other_nodes_or_with_more_moves_around_it() {
+        let moves = |text: &str| Vec::from_iter(text.split(", ").map(str::to_owned));
+        let known = moves("freeze c1, wait, deliver c2>n1 set#1");
+        for (way, expected) in [
+            ("wait, freeze c2", true),
+            ("deliver c1>n1 set#2, wait, freeze c1", true),
+            ("drop c1>n1 set#1, freeze c1, wait, wait, deliver c2>n1 set#2", true),
+            ("freeze c1, deliver c2>n1 delete#1, wait", false),
+        ] {
+            assert_eq!(is_like(&moves(way), &known), expected, "{way}");
+        }
+    }
 }

@@ -170,9 +170,9 @@ name-about-problems = Your name chooses your problems, and stays on this device 
 syllabus = Syllabus
 systems-index = Index of systems
 name-about = Some tasks in this lesson differ from student to student. Enter the name that your instructor knows you by. Your name stays on this device until you hand in your work.
-name-about-id = Your ID picks your problems, and your instructor checks it against the class list. So enter the student ID or email that your course has for you. Both stay on this device until you hand in your work.
-name-about-assignment = Enter the name and the student ID or email that your course has for you. They stay on this device until you hand in your work.
-hand-in-id = Student ID or email
+name-about-id = Your student ID picks your problems, and your instructor checks it against the class list. Only enter an email instead if your instructor says so. Both fields stay on this device until you hand in your work.
+name-about-assignment = Enter your name and your student ID, as your course has them. They stay on this device until you hand in your work.
+hand-in-id = Student ID
 name-about-draft = In this lesson, each student gets their own random seed, based on their name. Enter a name to open the lesson.
 name-begin = Start the lesson
 

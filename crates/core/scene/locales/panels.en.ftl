@@ -357,7 +357,6 @@ hand-in-about = If this lesson is an assignment, download the file and send it t
 hand-in-name-fixed = Your tasks are based on this name. To change the name, start the lesson over.
 hand-in-id-fixed = Your problems are based on this ID. To change it, start the assignment over.
 hand-in-about-assignment = Download the file, and send it to your instructor. This site doesn’t send it for you. If you hand in several files, the last one counts.
-hand-in-rules = Your rules count once you’ve won half of the levels that give you your own position.
 hand-in-no-rule = { $answer }, but no rule yet
 hand-in-download = Download the file
 hand-in-link = Or send this link instead
@@ -378,9 +377,9 @@ teach-handout = Print a handout
 teach-answer-key = Print the answer key
 teach-assign = Assign it, with grades
 teach-share = Share or embed it, without grades
-assign-about = An assignment is two files: one for students, without answers, and your key. Each student’s ID picks their own positions.
-assign-about-lab = An assignment is two files: one for students, and your key, which fixes the tests. This lab’s solutions are public, so a copy of one earns nothing.
-assign-count-all = Also give points for steps whose answers can be copied.
+assign-about = An assignment is two files: one for students, without answers, and your key. Where it can, it gives each student their own problems.
+assign-about-lab = An assignment is two files: one for students, and your key. Anybody can read this lab’s solution. The grader refuses a copy of it, but can’t recognize one that was rewritten, so ask students to explain their code.
+assign-count-all = Also give points where students could look up or copy the answer.
 assign-make = Make the assignment
 assign-running = Making the assignment…
 assign-unchecked = The lesson has to pass its check first: { $why }
@@ -391,9 +390,14 @@ assign-points = { $n ->
     [one] It’s worth 1 point
    *[other] It’s worth { $n } points
 }
-assign-no-points = Every step’s answer can be copied, so the grades will only say what’s done. To give points anyway, check the box above.
+assign-no-points = Students could look up or copy every answer here, so the grades will only say what’s done. To give points anyway, check the second box.
 assign-point = 1 point
-assign-point-own = 1 point, for the student’s own task
+assign-point-own = own problem: 1 point
+assign-point-own-and-rule = own problem: 1 point, and 1 for the rule
+assign-rules-condition = Rules only earn their points after winning { $n } of the { $of } own problems, because a rule can be copied.
+assign-partial-credit = Give a share of the point for each test that passes.
+assign-file-about = To open that file, students drop it on this site.
+assign-where = To make one, open a lesson, and choose “Teach” in its ⋯ menu.
 assign-point-and-rule = 1 point for the win, 1 for the rule
 assign-rule = 1 point for the rule
 assign-no-point = no points

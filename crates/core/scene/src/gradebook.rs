@@ -24,7 +24,7 @@ pub use roster::{Assignment, Roster, RosterMember};
 pub use student_ids::refuse_classmates_files;
 pub use students::Student;
 use students::{count, students};
-pub use titles::{assignment_points, file_stem, step_title, with_titles};
+pub use titles::{file_stem, rules_condition, step_title, step_worth, with_titles};
 pub use uploaders::is_upload;
 
 /// The grades for one lesson.
@@ -180,7 +180,7 @@ impl Gradebook<'_> {
         let tests: Arg = grade.newer_tests.iter().map(String::as_str).collect();
         let newer = (!grade.newer_tests.is_empty()).then(|| say(&Text::new("grades-newer-tests").with("tests", tests)));
         let reasons = steps.filter_map(|(column, grade)| Some(format!("{}: {}", column.name, reason(grade)?)));
-        reasons.chain(looked).chain(newer).collect()
+        reasons.chain(grade.withheld.iter().map(say)).chain(looked).chain(newer).collect()
     }
 
     /// The table as CSV (RFC 4180), with one row per student. The byte order mark tells Excel that it's UTF-8.

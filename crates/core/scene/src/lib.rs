@@ -12,9 +12,9 @@ mod storyboard;
 mod text_check;
 
 pub use gradebook::{
-    Assignment, Gradebook, GradedFile, Import, Roster, RosterMember, Student, absent_students, assignment_points,
-    edition_of, editions_of, file_stem, is_other_script, is_same_person, is_upload, most_common_lesson,
-    refuse_classmates_files, step_title, with_titles,
+    Assignment, Gradebook, GradedFile, Import, Roster, RosterMember, Student, absent_students, edition_of, editions_of,
+    file_stem, is_other_script, is_same_person, is_upload, most_common_lesson, refuse_classmates_files,
+    rules_condition, step_title, step_worth, with_titles,
 };
 pub use holdings::{Held, Holdings};
 pub use quorum_scene_model::*;

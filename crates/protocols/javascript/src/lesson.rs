@@ -143,10 +143,16 @@ pub fn assign(order: &Order) -> Result<String, Text> {
     for index in 0..making.lesson.steps.len() {
         if let Some(assignment) = assignment(&making.lesson, index) {
             making.step(index)["tests"] = test_ids(&assignment)?.into();
+            let step = &making.lesson.steps[index];
+            if order.gives_partial_credit && step.partial_credit().is_none() && step.repair().is_none() {
+                making.step(index)["partial-credit"] = serde_json::json!({});
+            }
         }
     }
     if order.is_public {
-        making.published = published::fingerprints(&making.lesson, &order.published);
+        let repairs = order.companion.iter().filter_map(|bundle| Lesson::parse(&bundle.json).ok());
+        let servers = repairs.flat_map(|lesson| lesson.files.into_values()).map(|lines| lines.join("\n"));
+        making.published = published::fingerprints(&making.lesson, &Vec::from_iter(servers));
     }
     making.finish()
 }

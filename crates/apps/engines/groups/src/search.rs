@@ -1,5 +1,7 @@
 //! The program that searches, checks lessons and grades for this family in the page.
 
+use quorum_groups::{Family, causal_broadcast::CausalBroadcast};
+
 fn main() {
-    quorum_engine::search::serve::<quorum_groups::Family>(quorum_groups::Family::searcher().into());
+    quorum_engine::search::serve_with_board::<Family, CausalBroadcast>(Family::searcher().into());
 }

@@ -1,5 +1,7 @@
 //! The program that searches, checks lessons and grades for this family in the page.
 
+use quorum_objects::{Family, crdt::Crdt};
+
 fn main() {
-    quorum_engine::search::serve::<quorum_objects::Family>(quorum_objects::Family::searcher().into());
+    quorum_engine::search::serve_with_board::<Family, Crdt>(Family::searcher().into());
 }

@@ -1,7 +1,9 @@
 //! The program that searches, checks lessons and grades for this family in the page.
 
+use quorum_board::AnyBoard;
+use quorum_raft::{Family, raft::Raft, rpc::Rpc};
+
 fn main() {
-    quorum_engine::search::serve_with_board::<quorum_raft::Family, quorum_raft::raft::Raft>(
-        quorum_raft::Family::searcher().into(),
-    );
+    let jobs = quorum_jobs::Jobs::from(Family::searcher()).with_board(AnyBoard::of::<Rpc>());
+    quorum_engine::search::serve_with_board::<Family, Raft>(jobs);
 }

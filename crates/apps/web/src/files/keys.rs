@@ -35,6 +35,10 @@ pub fn delete_key(id: &str) {
     unstore(&format!("{PREFIX}{id}"));
 }
 
+pub fn has_keys() -> bool {
+    !keys_in(storage(), PREFIX).is_empty()
+}
+
 pub fn stored_keys() -> Vec<LessonFiles> {
     keys_in(storage(), PREFIX).iter().filter_map(|name| load_key(&name[PREFIX.len()..])).collect()
 }

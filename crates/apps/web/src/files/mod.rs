@@ -20,7 +20,7 @@ pub use captions::Captions;
 pub use drafts::{delete_draft, draft_ids, load_draft, save_draft};
 pub use glossary::{fetch_glossary, use_glossary};
 pub use kept_runs::{KeptRun, RunKeeper};
-pub use keys::{delete_key, load_key, read_key, save_key, stored_keys};
+pub use keys::{delete_key, has_keys, load_key, read_key, save_key, stored_keys};
 pub use lesson_files::{
     LessonFiles, LessonOrigin, attempt_prefix, fetch_curriculum, use_lesson_files, use_lessons_after,
 };

@@ -225,7 +225,7 @@ impl Dock<'_> {
                     <h2>{ t!("table-decide") }</h2>
                     { cases.foldable(Tap::Decides(self.press)) }
                 } else {
-                    <h2>{ t!("board-repair") }</h2>
+                    <h2>{ t!("assigned-repair") }</h2>
                     <p>{ sentence(self.words.sheet(), rule, answer.map(String::as_str)) }</p>
                     <div class="choices">{ for self.words.shuffled(options.iter()).into_iter().map(option) }</div>
                 }

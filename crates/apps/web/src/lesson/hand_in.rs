@@ -1,7 +1,7 @@
 //! The dialog in which a student hands in a lesson.
 
-use quorum_lesson::{HandIn, Receipt, Step, StepWork, clean_name, plain_id, task_digest};
-use quorum_scene::{StepMark, link::ADDRESS_SAFE};
+use quorum_lesson::{HandIn, Receipt, StepWork, clean_name, plain_id, task_digest};
+use quorum_scene::{StepMark, i18n::say, link::ADDRESS_SAFE, rules_condition, step_worth};
 use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_state};
 
 use super::name_form::{id_field, name_field};
@@ -49,7 +49,6 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
     };
     let has_name = !hand_in.name.is_empty() && !(is_assigned && plain_id(&hand_in.student).is_empty());
     let (is_name_fixed, is_id_fixed) = (seed.is_some() && !is_assigned, seed.is_some() && is_assigned);
-    let has_rules = files.lesson.steps.iter().filter_map(Step::level).any(|level| level.repair.is_some());
     let onsubmit = {
         let (work, name, student) = (work.clone(), hand_in.name.clone(), hand_in.student.clone());
         let file = format!("{}-{}.json", files.file_stem(), name.replace(|c: char| !c.is_alphanumeric(), "-"));
@@ -65,8 +64,8 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
             <div class="share">
                 <p>{ if is_assigned { t!("hand-in-about-assignment") } else { t!("hand-in-about") } }</p>
                 if work.is_unsaved() { <p class="lost-ink">{ t!("hand-in-unsaved") }</p> }
-                <ul class="work">{ for steps().map(|(step, mark)| row(files, step, mark, hand_in.steps.get(step.id()))) }</ul>
-                if has_rules && is_id_fixed { <p>{ t!("hand-in-rules") }</p> }
+                <ul class="work">{ for steps().enumerate().map(|(index, (step, mark))| row(files, index, mark, hand_in.steps.get(step.id()))) }</ul>
+                if let Some(condition) = rules_condition(&files.lesson) { <p>{ say(&condition) }</p> }
                 <form class="name-form" {onsubmit}>
                     { name_field(&typed, is_name_fixed) }
                     { id_field(&student, if is_assigned { t!("hand-in-id") } else { t!("hand-in-student") }, is_id_fixed) }
@@ -85,7 +84,9 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
     }
 }
 
-fn row(files: &LessonFiles, step: &Step, mark: &StepMark, work: Option<&StepWork>) -> Html {
+fn row(files: &LessonFiles, index: usize, mark: &StepMark, work: Option<&StepWork>) -> Html {
+    let step = &files.lesson.steps[index];
+    let worth = files.lesson.is_assigned().then(|| say(&step_worth(&files.lesson, index)));
     let done = work.is_some_and(|work| work.done);
     let has_code = work.is_some_and(|work| work.code.is_some());
     let is_for_grader = step.level().is_some() || step.is_graded();
@@ -116,8 +117,8 @@ fn row(files: &LessonFiles, step: &Step, mark: &StepMark, work: Option<&StepWork
     };
     html! {
         <li data-work={mark.id.clone()} data-done={done.to_string()}>
-            { draw_icon(if is_call { "question" } else if mark.right.unwrap_or(done) { "check" } else { "close" }) }
-            <b>{ files.prose.section(step.id()).map_or(step.id(), |section| &section.title) }</b>
+            { draw_icon(if is_call || work.is_some_and(|work| work.rule.is_some()) { "question" } else if mark.right.unwrap_or(done) { "check" } else { "close" }) }
+            <b>{ files.prose.section(step.id()).map_or(step.id(), |section| &section.title) }if let Some(worth) = worth { <small>{ worth }</small> }</b>
             <span>{ status }</span>
         </li>
     }

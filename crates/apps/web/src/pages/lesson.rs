@@ -162,7 +162,7 @@ fn note_moved_positions(lesson: &Lesson, prose: &mut Prose) {
     let levels = lesson.steps.iter().filter_map(Step::level).filter(|_| lesson.assignment.is_some());
     for level in levels.filter(|level| level.reasons.is_empty() && !level.variations.is_empty()) {
         if let Some(section) = prose.sections.iter_mut().find(|section| section.id == level.id) {
-            section.body.push(Block::Paragraph(vec![Inline::Text(t!("assigned-position"))]));
+            section.body.push(Block::Paragraph(vec![Inline::Text(format!(" {}", t!("assigned-position")))]));
         }
     }
 }

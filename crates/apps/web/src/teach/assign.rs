@@ -2,14 +2,14 @@
 
 use quorum_kernel::Text;
 use quorum_lesson::{
-    Bundle, Lesson, ToolRequest,
+    Bundle, ToolRequest,
     assignment::{self, Order},
 };
 use quorum_scene::{
-    assignment_points,
     i18n::{Language, say},
+    rules_condition, step_title, step_worth,
 };
-use yew::{Html, Properties, UseStateHandle, component, html, use_state_eq};
+use yew::{Html, Properties, UseStateHandle, component, html, use_memo, use_state_eq};
 
 use super::{
     check::{check_steps, with_code},
@@ -17,7 +17,7 @@ use super::{
     tools::Tools,
 };
 use crate::{
-    files::{LessonFiles, LessonOrigin, read_key, save_key},
+    files::{LessonFiles, LessonOrigin, fetch_curriculum, has_keys, read_key, save_key},
     platform::{
         Layout, Loaded, Query, Route,
         browser::{random, save_text},
@@ -31,23 +31,25 @@ pub struct AssignProps {
     pub files: LessonFiles,
 }
 
-/// The instructor's choices. Each press of the button has another seed.
+/// The instructor's choices.
 #[derive(Clone, Copy, PartialEq)]
 struct Choices {
     has_hints: bool,
     counts_all: bool,
-    seed: u64,
+    gives_partial_credit: bool,
 }
 
 #[component]
 pub fn Assign(AssignProps { files }: &AssignProps) -> Html {
     let languages = use_translation().languages.all.to_vec();
     let (has_hints, counts_all) = (use_state_eq(|| files.lesson.allow_hints), use_state_eq(|| false));
-    let asked = use_state_eq(|| None::<Choices>);
+    let gives_partial_credit = use_state_eq(|| false);
+    // Each press of the button has another seed.
+    let asked = use_state_eq(|| None::<(Choices, u64)>);
     let (own, choices) = (files.clone(), *asked);
     let made = use_task(choices, async move {
-        let Some(choices) = choices else { return Ok(None) };
-        let key = read_key(make(&own, &languages, choices).await?)?;
+        let Some((choices, seed)) = choices else { return Ok(None) };
+        let key = read_key(make(&own, &languages, choices, seed).await?)?;
         save_key(&key);
         save_text(&assignment::key_file(&key.id), &key.bundle.json);
         Ok(Some(key))
@@ -56,53 +58,64 @@ pub fn Assign(AssignProps { files }: &AssignProps) -> Html {
         let (checked, state) = (**state, state.setter());
         html! { <label class="check"><input type="checkbox" {name} {checked} onchange={move |_| state.set(!checked)} />{ label }</label> }
     };
-    let (wanted, ask) = ((*has_hints, *counts_all), asked.setter());
-    let onclick = move |_| {
-        let seed = u64::from(random()) << 32 | u64::from(random());
-        ask.set(Some(Choices { has_hints: wanted.0, counts_all: wanted.1, seed }));
-    };
-    let is_current =
-        choices.is_some_and(|it| (it.has_hints, it.counts_all) == wanted) && !matches!(made, Loaded::Failed(_));
+    let wanted =
+        Choices { has_hints: *has_hints, counts_all: *counts_all, gives_partial_credit: *gives_partial_credit };
+    let ask = asked.setter();
+    let onclick = move |_| ask.set(Some((wanted, u64::from(random()) << 32 | u64::from(random()))));
+    let is_current = choices.is_some_and(|(own, _)| own == wanted) && !matches!(made, Loaded::Failed(_));
+    let is_lab = files.lesson.runs_programs() && files.lesson.steps.iter().all(|step| step.repair().is_none());
+    let has_earlier = use_memo((), |()| has_keys());
     html! {
         <>
-            <p>{ if files.lesson.runs_programs() && files.is_hosted() { t!("assign-about-lab") } else { t!("assign-about") } }</p>
+            <p>{ if is_lab && files.is_hosted() { t!("assign-about-lab") } else { t!("assign-about") } }</p>
             { switch("allow-hints", &has_hints, t!("teach-hints")) }
-            { switch("count-all", &counts_all, t!("assign-count-all")) }
+            if is_lab {
+                { switch("partial-credit", &gives_partial_credit, t!("assign-partial-credit")) }
+            } else {
+                { switch("count-all", &counts_all, t!("assign-count-all")) }
+            }
             if is_current {
                 { when_loaded(&made, t!("assign-running"), |key| html! { if let Some(key) = key.clone() { <AssignmentFiles files={key} is_new=true /> } }) }
                 { progress_bar(&made, None) }
             } else {
                 if let Loaded::Failed(why) = &made { { crate::widgets::alert(why) } }
-                <p class="line"><button class="btn primary" data-action="make-assignment" {onclick}>{ t!("assign-make") }</button></p>
+                <p class="line">
+                    <button class="btn primary" data-action="make-assignment" {onclick}>{ t!("assign-make") }</button>
+                    if *has_earlier { <a class="btn" data-action="assignments" href={Route::Grades(None).href()}>{ t!("assign-yours") }</a> }
+                </p>
             }
         </>
     }
 }
 
 /// Returns the key.
-async fn make(files: &LessonFiles, languages: &[Language], choices: Choices) -> Result<String, Text> {
-    let (json, mut texts, is_public) = (with_code(&files.bundle).await, files.bundle.texts.clone(), files.is_hosted());
-    for Language { code, .. } in languages.iter().filter(|_| files.origin == LessonOrigin::Site) {
-        if !texts.contains_key(code) {
-            texts.extend(fetch_text(&format!("lessons/{}/{code}.md", files.id)).await.map(|text| (code.clone(), text)));
-        }
-    }
+async fn make(files: &LessonFiles, languages: &[Language], choices: Choices, seed: u64) -> Result<String, Text> {
+    let (Bundle { json, texts }, is_public) = (whole(files, languages).await, files.is_hosted());
     // The site's lessons have passed the check.
     let problems = if is_public { Vec::new() } else { check_steps(json.clone()).await? };
     if let Some(why) = problems.into_iter().chain(files.fault.clone()).next() {
         return Err(Text::new("assign-unchecked").with("why", why));
     }
-    let published = if is_public { published_servers(&files.id).await.unwrap_or_default() } else { Vec::new() };
-    let Choices { has_hints, counts_all, seed } = choices;
-    let order = Order { json, texts, seed, has_hints, counts_all, is_public, published };
+    let companion = match assignment::companion(&files.lesson).filter(|_| is_public) {
+        Some(id) if fetch_curriculum().await?.lessons().any(|other| other == id) => {
+            Some(whole(&LessonFiles::fetch(&id, &languages[0]).await?, languages).await)
+        }
+        _ => None,
+    };
+    let Choices { has_hints, counts_all, gives_partial_credit } = choices;
+    let order = Order { json, texts, seed, has_hints, counts_all, gives_partial_credit, is_public, companion };
     Tools::of(&files.lesson.scenario.protocol).ask(&ToolRequest::Assign(Box::new(order))).await
 }
 
-/// The servers in the repair tasks for one of the site's labs.
-async fn published_servers(lab: &str) -> Option<Vec<String>> {
-    let json = fetch_text(&format!("lessons/{}/lesson.json", assignment::repair_lesson(lab)?)).await.ok()?;
-    let lesson = Lesson::parse(&with_code(&Bundle::new(json)).await).ok()?;
-    Some(lesson.files.into_values().map(|lines| lines.join("\n")).collect())
+/// A lesson with its code, and with its text in all languages that it has.
+async fn whole(files: &LessonFiles, languages: &[Language]) -> Bundle {
+    let mut texts = files.bundle.texts.clone();
+    for Language { code, .. } in languages.iter().filter(|_| files.origin == LessonOrigin::Site) {
+        if !texts.contains_key(code) {
+            texts.extend(fetch_text(&format!("lessons/{}/{code}.md", files.id)).await.map(|text| (code.clone(), text)));
+        }
+    }
+    Bundle { json: with_code(&files.bundle).await, texts }
 }
 
 #[derive(Properties, PartialEq)]
@@ -134,17 +147,21 @@ pub fn AssignmentFiles(AssignmentFilesProps { files, is_new }: &AssignmentFilesP
                     { download_button("download-for-students", t!("teach-for-students"), file.0, file.1) }
                     <a class="btn" data-action="try-assignment" href={link} target="_blank">{ t!("assign-try") }</a>
                 </p>
+                <p>{ t!("assign-file-about") }</p>
                 <details><summary>{ t!("teach-embed") }</summary><CopyField name="assignment-embed" label={t!("teach-embed")} text={frame} /></details>
             </>
         }
     };
-    let row = |(title, worth): (String, Text)| html! { <li><b>{ title }</b><span>{ say(&worth) }</span></li> };
+    let row = |index: usize| {
+        html! { <li><b>{ step_title(&key.lesson, index, &key.prose) }</b><span>{ say(&step_worth(&key.lesson, index)) }</span></li> }
+    };
     html! {
         <div class="share assignment" data-assignment={key.id.clone()} data-points={points.to_string()}>
             <details>
                 <summary>{ t!("assign-points", n = points) }</summary>
-                <ul class="work">{ for assignment_points(&key.lesson, &key.prose).into_iter().map(row) }</ul>
+                <ul class="work">{ for (0..key.lesson.steps.len()).map(row) }</ul>
             </details>
+            if let Some(condition) = rules_condition(&key.lesson) { <p>{ say(&condition) }</p> }
             if points == 0 && *is_new { <p class="lost-ink">{ t!("assign-no-points") }</p> }
             <h4>{ t!("assign-for-students") }</h4>
             { when_loaded(&payload, t!("share-saving"), for_students) }

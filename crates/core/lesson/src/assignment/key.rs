@@ -29,16 +29,23 @@ impl Making<'_> {
         for repair in steps_of(&mut self.json, "write").filter_map(|task| task.get_mut("repair")) {
             repair["assigned"] = true.into();
         }
-        let unused_notes = if self.lesson.is_game() { self.keep_levels() } else { Vec::new() };
+        if self.lesson.is_game() {
+            self.keep_levels();
+        }
         let lesson = parse(&self.json)?;
         self.json["assignment"] = json!(self.terms(&lesson));
         let expected = lesson.words();
         let is_used = |section: &str, part: &str| {
-            let is_sheet = lesson.sheet_id() == Some(section);
-            expected.iter().any(|words| words.step == section || words.bugs.iter().any(|bug| bug == section))
-                && !(is_sheet && unused_notes.iter().any(|note| note == part))
+            let Some(words) = expected.iter().find(|words| words.step == section) else {
+                return expected.iter().any(|words| words.bugs.iter().any(|bug| bug == section));
+            };
+            match part.strip_suffix(')').and_then(|part| part.split_once(" (")) {
+                Some(("Note", id)) => words.notes.iter().any(|note| note == id),
+                Some(("Miss", id)) => words.misses.iter().any(|miss| miss == id),
+                _ => true,
+            }
         };
-        for (language, markdown) in &self.order.texts {
+        for (language, markdown) in &self.texts {
             self.json["text"][language] = excerpt(markdown, is_used).into();
         }
         parse(&self.json)?;
@@ -47,24 +54,21 @@ impl Making<'_> {
         parse(&self.json).map(|_| format!("{}\n", self.json))
     }
 
-    /// Leaves out a game's finale, its tour and its exams, which would give its repairs away. Returns the headings of the
-    /// sheet's notes that no level shows.
-    fn keep_levels(&mut self) -> Vec<String> {
+    /// Leaves out a game's finale, its tour and its exams, which would give its repairs away, and the rules that no level
+    /// shows.
+    fn keep_levels(&mut self) {
         let sheet = steps_of(&mut self.json, "sheet").next().cloned();
         if let Some(steps) = self.json["steps"].as_array_mut() {
-            steps.retain(|step| step.get("level").is_some());
+            let is_ready = |id: &String| self.generated.contains(id) || !self.borrowed.contains(id);
+            steps.retain(|step| step["level"]["id"].as_str().is_some_and(|id| is_ready(&id.to_owned())));
         }
-        let Some(mut sheet) = sheet.or_else(|| self.json.get("sheet").cloned()) else { return Vec::new() };
+        let Some(mut sheet) = sheet.or_else(|| self.json.get("sheet").cloned()) else { return };
         let is_level = |id: &str| self.lesson.steps.iter().any(|step| step.id() == id && step.level().is_some());
-        let is_unused =
-            |rule: &mut Value| rule["since"].as_str().is_some_and(|id| !is_level(id)) && rule.get("options").is_none();
-        let mut unused = sheet["left-out"].as_array().cloned().unwrap_or_default();
         if let Some(rules) = sheet["rules"].as_array_mut() {
-            unused.extend(rules.extract_if(.., is_unused).map(|rule| rule["id"].clone()));
+            rules.retain(|rule| rule["since"].as_str().is_none_or(is_level) || rule.get("options").is_some());
         }
         remove(&mut sheet, &["attacks", "left-out"]);
         self.json["sheet"] = sheet;
-        unused.iter().filter_map(Value::as_str).map(|id| format!("Note ({id})")).collect()
     }
 
     /// By default, a step only earns a point if its answer can't be looked up, or copied from every classmate.

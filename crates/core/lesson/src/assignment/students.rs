@@ -20,7 +20,7 @@ pub fn students_file(id: &str) -> String {
 pub fn for_students(key: &str) -> String {
     let Ok(lesson) = Lesson::parse(key) else { return String::new() };
     edit(&student_copy(key), |json| {
-        json["assignment"] = json!({});
+        remove(&mut json["assignment"], &["seed", "published"]);
         if let Some(game) = lesson.game() {
             steps_of(json, "level").enumerate().for_each(|(index, level)| hide_repairs(&game, index, level));
         }

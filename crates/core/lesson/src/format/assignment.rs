@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Lesson, Step};
 
-/// What an assignment's key fixes besides its steps. In the file for students, it's empty.
+/// What an assignment's key fixes besides its steps. The file for students only has the points.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
@@ -30,7 +30,7 @@ impl Lesson {
         self.assignment.is_some() && !self.student_copy
     }
 
-    /// Whether the step with this index earns a point. In an assignment, only the key knows that.
+    /// Whether the step with this index earns a point.
     pub fn earns_point(&self, index: usize) -> bool {
         self.assignment.as_ref().map_or_else(|| self.steps[index].is_graded(), |terms| terms.points.contains(&index))
     }
@@ -39,6 +39,12 @@ impl Lesson {
     pub fn graded_rules(&self) -> impl Iterator<Item = (usize, &Step)> {
         let is_graded = |index: &usize| self.assignment.as_ref().is_some_and(|terms| terms.rules.contains(index));
         self.steps.iter().enumerate().filter(move |(index, _)| is_graded(index))
+    }
+
+    /// The indexes of the steps in which each student has their own position, and earns a point for it. A rule is the same for
+    /// everybody, so a student has to win half of these before theirs count.
+    pub fn own_positions(&self) -> impl Iterator<Item = usize> {
+        (0..self.steps.len()).filter(|index| self.earns_point(*index) && self.steps[*index].is_personal())
     }
 
     /// The highest possible number of points.

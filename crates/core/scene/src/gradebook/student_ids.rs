@@ -26,10 +26,10 @@ pub fn refuse_classmates_files(files: &mut [GradedFile], roster: Option<&Roster>
     }
 }
 
-/// The index and the ID of each file for an assignment.
+/// The index and the ID of each file whose ID has picked its tasks.
 fn ids(files: &[GradedFile]) -> impl Iterator<Item = (usize, &str)> {
-    let assigned = files.iter().enumerate().filter(|(_, graded)| graded.is_assigned());
-    assigned.filter_map(|(index, graded)| Some((index, graded.grade.as_ref().ok()?.student.as_str())))
+    let grades = files.iter().enumerate().filter_map(|(index, graded)| Some((index, graded.grade.as_ref().ok()?)));
+    grades.filter(|(_, grade)| grade.is_by_id).map(|(index, grade)| (index, grade.student.as_str()))
 }
 
 /// The files whose ID isn't in the roster, or belongs to somebody else than their uploader.

@@ -73,17 +73,22 @@ pub fn with_titles(lesson: &Lesson, prose: Option<&Prose>, files: &[GradedFile])
     (titled, files)
 }
 
-/// The title of each step in an assignment's key, and what it's worth.
-pub fn assignment_points(key: &Lesson, prose: &Prose) -> Vec<(String, Text)> {
-    let worth = |index: usize| {
-        let has_rule = key.graded_rules().any(|(level, _)| level == index);
-        Text::new(match (key.earns_point(index), has_rule) {
-            (true, true) => "assign-point-and-rule",
-            (true, false) if key.steps[index].is_personal() => "assign-point-own",
-            (true, false) => "assign-point",
-            (false, true) => "assign-rule",
-            (false, false) => "assign-no-point",
-        })
-    };
-    (0..key.steps.len()).map(|index| (step_title(key, index, prose), worth(index))).collect()
+/// What the step with this index is worth in an assignment.
+pub fn step_worth(lesson: &Lesson, index: usize) -> Text {
+    let has_rule = lesson.graded_rules().any(|(level, _)| level == index);
+    Text::new(match (lesson.earns_point(index), has_rule) {
+        (true, true) if lesson.steps[index].is_personal() => "assign-point-own-and-rule",
+        (true, true) => "assign-point-and-rule",
+        (true, false) if lesson.steps[index].is_personal() => "assign-point-own",
+        (true, false) => "assign-point",
+        (false, true) => "assign-rule",
+        (false, false) => "assign-no-point",
+    })
+}
+
+/// Says how many of their own positions a student has to win before their rules count, if that's any.
+pub fn rules_condition(lesson: &Lesson) -> Option<Text> {
+    let own = lesson.own_positions().count();
+    let condition = Text::new("assign-rules-condition").with("n", own.div_ceil(2)).with("of", own);
+    (own > 0 && lesson.graded_rules().next().is_some()).then_some(condition)
 }

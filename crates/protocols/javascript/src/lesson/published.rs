@@ -12,7 +12,7 @@ const PHRASE: usize = 12;
 /// A fingerprint keeps one in this many phrases.
 const SAMPLE: u32 = 2;
 /// The share of a solution's phrases that makes code a copy, in percent.
-const COPIED_PERCENT: usize = 80;
+const COPIED_PERCENT: usize = 60;
 /// Honest solutions can be equal if they have fewer phrases than this.
 const PHRASES_MIN: usize = 20;
 

@@ -37,10 +37,11 @@ pub fn Assignments() -> Html {
         }
     };
     html! {
-        if !keys.is_empty() {
+        <>
             <h2>{ t!("assign-yours") }</h2>
+            <p>{ t!("assign-where") }</p>
             <ul class="assignments">{ for keys.iter().map(row) }</ul>
             { for shown.as_ref().map(dialog) }
-        }
+        </>
     }
 }

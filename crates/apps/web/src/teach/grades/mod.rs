@@ -89,7 +89,7 @@ pub fn GradesPage(props: &GradesPageProps) -> Html {
                     { when_loaded(&grades, running, |books| all_results(books, &props.opened, assignment.as_deref(), &on_choose, &show)) }
                     { progress_bar(&grades, (*done > 0).then(|| *done as f64 / count as f64)) }
                 }
-                if count == 0 { <Assignments key={props.opened.count} /> }
+                if own.is_none() { <Assignments key={props.opened.count} /> }
                 if needs_lesson { <LessonLink on_open={move |()| links.set(*links + 1)} /> }
             </main>
             if let Some(shown) = (*shown).clone() { <WorkDialog {shown} watch={props.watch.clone()} on_close={show.reform(|()| None)} /> }
