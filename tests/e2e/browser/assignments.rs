@@ -166,7 +166,7 @@ fn a_set_with_the_clock_is_assigned_without_a_name_and_has_no_search(page: &Page
 }
 
 #[browser_test(LAPTOP.still())]
-fn a_labs_published_solution_earns_nothing(page: &Page) {
+fn a_labs_published_solution_earns_nothing_and_each_assignment_has_its_own_table(page: &Page) {
     let folder = empty_folder("assignment-of-a-lab");
     page.go("lessons/lab-lock/");
     page.see(".workshop .editor");
@@ -178,6 +178,17 @@ fn a_labs_published_solution_earns_nothing(page: &Page) {
     page.click("[data-action=hand-in]");
     page.follow(&field(page, "hand-in-link"));
     page.read("tbody", "published with the lab");
+
+    page.go("lessons/what-can-go-wrong/");
+    page.see(".game-view");
+    page.use_menu("teach");
+    let game = assign(page, &folder).0;
+    page.go("#/grade");
+    page.see("main.grades");
+    page.drop_text("bob.json", &HandIn { name: "Bob".into(), student: "s2".into(), ..HandIn::new(&game.id) }.write());
+    page.click(&format!("[data-grade={}]", game.id));
+    page.read("[data-file='bob.json']", "Bob");
+    page.see_no("[data-file=link]");
 }
 
 #[browser_test(LAPTOP.still())]

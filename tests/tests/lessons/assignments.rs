@@ -133,19 +133,19 @@ fn a_games_public_solutions_earn_nothing_and_a_level_that_everybody_gets_is_only
     assert_opens(&GAME_KEY);
     let own = Vec::from_iter(parse(&GAME_KEY).own_positions());
     assert_eq!((own, parse(&GAME_KEY).graded_rules().count()), (vec![10, 11, 12], 5), "the levels of its problem set");
-    for (id, json) in [(GAME, GAME_KEY.clone()), ("kafka-acks", assign(&order("kafka-acks")))] {
-        let (key, public) = (parse(&json), lesson(id).game().expect("a game"));
-        assert!(key.own_positions().count() > 0, "{id}");
-        for student_id in 0..5 {
-            let (mut hand_in, game) = student(&key, &format!("s{student_id}"));
-            for (index, level) in super::games::levels(&public).filter(|(_, level)| level.par.is_some()) {
-                let moves = game.arena(board(&key), index).expect("a level").repeat(&win(&key, &public, index)).moves;
-                hand_in.add(&level.id, StepWork { rule: right_rule(level), ..StepWork::of_moves(&moves) });
-            }
-            let results = grade(&json, &hand_in);
-            assert!(!results.contains(&StepGrade::Solved) && results.contains(&StepGrade::Done), "{results:?}");
-        }
+    let (key, public) = (parse(&GAME_KEY), lesson(GAME).game().expect("a game"));
+    let (mut hand_in, _) = student(&key, "s1");
+    for (index, level) in super::games::levels(&public).filter(|(_, level)| level.par.is_some()) {
+        hand_in.add(&level.id, StepWork { rule: right_rule(level), ..StepWork::of_moves(&win(&key, &public, index)) });
     }
+    let results = grade(&GAME_KEY, &hand_in);
+    assert!(
+        !results.contains(&StepGrade::Solved) && results[key.steps.len()..] == [const { StepGrade::Done }; 5],
+        "{results:?}"
+    );
+
+    let private = parse(&assign(&Order { is_public: false, ..order("what-can-go-wrong") }));
+    assert_eq!((private.points(), private.graded_rules().count()), (2, 2), "only its rules count");
     let key = assign(&order("what-can-go-wrong"));
     let (lesson, everything) = (parse(&key), assign(&Order { counts_all: true, ..order("what-can-go-wrong") }));
     let shared = lesson.steps.iter().position(|step| step.is_graded() && !step.is_personal()).expect("a small level");

@@ -46,7 +46,7 @@ pub struct Making<'a> {
     json: Value,
     texts: BTreeMap<String, String>,
     /// The IDs of the levels from the game's problem set. They only stay if they get positions.
-    pub borrowed: Vec<String>,
+    borrowed: Vec<String>,
     /// The IDs of the steps whose positions were generated for this assignment.
     generated: Vec<String>,
     /// See [`Assignment::published`](crate::Assignment::published).

@@ -2,11 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorum_board::{
-    AnyBoard, Game,
-    format::{BoardStep, LevelVariation},
-    generator::pick,
-};
+use quorum_board::{AnyBoard, Game, format::LevelVariation, generator::pick};
 use quorum_kernel::{Members, Text, digest};
 use quorum_lesson::{Lesson, LessonFault, assignment::Making};
 use serde_json::{Value, json};
@@ -40,15 +36,9 @@ pub fn assign(protocol: &AnyProtocol, begin_search: BeginSearch, mut making: Mak
     for (index, step) in lesson.steps.iter().enumerate().filter(|(_, step)| step.is_graded()) {
         if let Some(game) = &game {
             let board = protocol.board().map_err(LessonFault::into_problem)?;
-            // Positions near a level's own are the last resort.
-            let has_better = step.has_variations() || !making.borrowed.is_empty();
-            if has_better && step.level().is_some_and(|level| level.generator.is_none()) {
-                continue;
-            }
             let positions = positions(game, board, index, seed);
             if positions.len() >= POSITIONS_MIN {
                 homework::set_positions(making.step(index), &positions);
-                making.step(index)["misses"] = json!([]);
                 making.mark_generated(index);
             }
         } else if step.has_variations() && making.order.is_public {
@@ -62,18 +52,12 @@ pub fn assign(protocol: &AnyProtocol, begin_search: BeginSearch, mut making: Mak
     making.finish()
 }
 
-/// A quick search is enough for most levels. One with a generator deserves a second, larger one.
+/// A quick search is enough for most levels, and the others get a larger one.
 fn positions(game: &Game, board: AnyBoard, index: usize, seed: u64) -> Vec<LevelVariation> {
     let (count, tries, states_max, random_games) = (POSITIONS, TRIES, STATES_MAX, RANDOM_GAMES);
     let wanted = Wanted { count, tries, states_max, random_games, seed, are_new: true };
-    // A level's misses were written for its own position, and could cut off a win in another one.
-    let mut game = game.clone();
-    if let BoardStep::Level(level) = &mut game.steps[index] {
-        level.misses.clear();
-    }
-    let game = &game;
     let found = homework::positions(game, board, index, wanted);
-    if found.len() >= POSITIONS / 2 || game.steps[index].level().is_some_and(|level| level.generator.is_none()) {
+    if found.len() >= POSITIONS / 2 {
         return found;
     }
     homework::positions(game, board, index, Wanted { tries: 3 * tries, states_max: 3 * states_max, ..wanted })

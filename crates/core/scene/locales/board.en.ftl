@@ -148,7 +148,6 @@ board-reason-about = If you’re right, a rule is stopping you, and only one of 
 board-reasons = You could win if the rule were…
 board-called = Your answer: it can’t be done.
 board-called-about = The grader will check that. You can change your answer until you hand it in.
-assigned-position = Your own problem starts a few moves away from this.
 assigned-repair = Now repair it.
 hand-in-called = it can’t be done
 answer-kept = Your answer so far: { $answer }.

@@ -383,9 +383,6 @@ assign-count-all = Also give points where students could look up or copy the ans
 assign-make = Make the assignment
 assign-running = Making the assignment…
 assign-unchecked = The lesson has to pass its check first: { $why }
-assign-no-original = This isn’t the original lesson with its answers, so it can’t be assigned. Use the lesson’s own folder or file.
-assign-no-file = The lesson needs { $name }, which is missing. Put it next to lesson.json.
-assign-key-changed = This key was changed after it was made, so it can’t grade. Use the file as you got it, or make a new assignment.
 assign-points = { $n ->
     [one] It’s worth 1 point
    *[other] It’s worth { $n } points
@@ -394,7 +391,10 @@ assign-no-points = Students could look up or copy every answer here, so the grad
 assign-point = 1 point
 assign-point-own = own problem: 1 point
 assign-point-own-and-rule = own problem: 1 point, and 1 for the rule
-assign-rules-condition = Rules only earn their points after winning { $n } of the { $of } own problems, because a rule can be copied.
+assign-rules-condition = { $of ->
+    [one] Rules can be copied, so they only earn points once the level that’s marked “own problem” is won.
+   *[other] Rules can be copied, so they only earn points once { $n } of the { $of } levels that are marked “own problem” are solved.
+}
 assign-partial-credit = Give a share of the point for each test that passes.
 assign-file-about = To open that file, students drop it on this site.
 assign-where = To make one, open a lesson, and choose “Teach” in its ⋯ menu.

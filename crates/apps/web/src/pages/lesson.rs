@@ -2,10 +2,6 @@
 
 use std::rc::Rc;
 
-use quorum_lesson::{
-    Lesson, Step,
-    prose::{Block, Inline, Prose},
-};
 use quorum_scene::Text;
 use yew::{ContextProvider, Html, Properties, component, html, use_memo, use_state_eq};
 
@@ -71,6 +67,7 @@ pub struct LoadedLessonProps {
 /// An assignment ignores most of its address.
 #[component]
 fn OnItsTerms(LoadedLessonProps { files, run }: &LoadedLessonProps) -> Html {
+    use_translation();
     let query = use_query();
     let (context, run) = if files.lesson.is_assigned() { (assigned_query(&query), None) } else { (query, run.clone()) };
     html! { <ContextProvider<Query> {context}><LoadedLesson files={files.clone()} {run} /></ContextProvider<Query>> }
@@ -98,7 +95,6 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
         for section in own.sections.iter_mut().filter(|_| !has_hints) {
             (section.hint, section.hints) = Default::default();
         }
-        note_moved_positions(lesson, &mut own);
         own
     });
     let files = LessonFiles { prose, ..files };
@@ -153,16 +149,6 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
             });
             // The editor has a header of its own.
             if layout == Layout::Preview { plain_part("timed", code, None) } else { page("timed", code) }
-        }
-    }
-}
-
-/// In an assignment from a game, a level's story isn't exactly about the student's own position.
-fn note_moved_positions(lesson: &Lesson, prose: &mut Prose) {
-    let levels = lesson.steps.iter().filter_map(Step::level).filter(|_| lesson.assignment.is_some());
-    for level in levels.filter(|level| level.reasons.is_empty() && !level.variations.is_empty()) {
-        if let Some(section) = prose.sections.iter_mut().find(|section| section.id == level.id) {
-            section.body.push(Block::Paragraph(vec![Inline::Text(format!(" {}", t!("assigned-position")))]));
         }
     }
 }

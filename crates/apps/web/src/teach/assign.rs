@@ -64,6 +64,7 @@ pub fn Assign(AssignProps { files }: &AssignProps) -> Html {
     let onclick = move |_| ask.set(Some((wanted, u64::from(random()) << 32 | u64::from(random()))));
     let is_current = choices.is_some_and(|(own, _)| own == wanted) && !matches!(made, Loaded::Failed(_));
     let is_lab = files.lesson.runs_programs() && files.lesson.steps.iter().all(|step| step.repair().is_none());
+    let is_all_public = files.is_hosted() && !is_lab && !files.lesson.has_practice() && files.lesson.practice.is_none();
     let has_earlier = use_memo((), |()| has_keys());
     html! {
         <>
@@ -78,6 +79,7 @@ pub fn Assign(AssignProps { files }: &AssignProps) -> Html {
                 { when_loaded(&made, t!("assign-running"), |key| html! { if let Some(key) = key.clone() { <AssignmentFiles files={key} is_new=true /> } }) }
                 { progress_bar(&made, None) }
             } else {
+                if is_all_public && !wanted.counts_all { <p class="lost-ink">{ t!("assign-no-points") }</p> }
                 if let Loaded::Failed(why) = &made { { crate::widgets::alert(why) } }
                 <p class="line">
                     <button class="btn primary" data-action="make-assignment" {onclick}>{ t!("assign-make") }</button>

@@ -41,7 +41,6 @@ impl Making<'_> {
             };
             match part.strip_suffix(')').and_then(|part| part.split_once(" (")) {
                 Some(("Note", id)) => words.notes.iter().any(|note| note == id),
-                Some(("Miss", id)) => words.misses.iter().any(|miss| miss == id),
                 _ => true,
             }
         };

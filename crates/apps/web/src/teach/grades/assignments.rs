@@ -17,7 +17,7 @@ pub fn Assignments() -> Html {
     let row = |key: &LessonFiles| {
         let (show, own) = (shown.setter(), key.clone().in_language(&language));
         let title = own.prose.title.clone();
-        html! { <li><button class="btn" data-key={key.id.clone()} onclick={move |_| show.set(Some(own.clone()))}>{ title }</button>{ " " }<small>{ key_file(&key.id) }</small></li> }
+        html! { <li><button class="btn" data-key={key.id.clone()} onclick={move |_| show.set(Some(own.clone()))}>{ title }</button>{ " " }<small>{ t!("assign-points", n = key.lesson.points()) }{ " · " }{ key_file(&key.id) }</small></li> }
     };
     let dialog = |key: &LessonFiles| {
         let (own, list, hide, close) = (key.clone(), keys.setter(), shown.setter(), shown.setter());

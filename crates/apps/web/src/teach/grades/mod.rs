@@ -4,6 +4,7 @@ mod assignments;
 mod import;
 mod lesson_link;
 mod receipt;
+mod sorting;
 mod work;
 
 use std::{cell::RefCell, rc::Rc};
@@ -15,7 +16,7 @@ use quorum_scene::{
     i18n::{Language, say},
     most_common_lesson, refuse_classmates_files, step_title, with_titles,
 };
-use yew::{Callback, Html, Properties, component, html, use_state};
+use yew::{Callback, Html, Properties, component, html, use_memo, use_state};
 
 use crate::{
     files::{LessonFiles, LessonOrigin, OpenedFiles, load_key},
@@ -27,6 +28,7 @@ use assignments::Assignments;
 use import::{assignment_field, remarks};
 use lesson_link::LessonLink;
 use receipt::{own_hand_in, receipt};
+use sorting::Sorted;
 pub use work::LevelWork;
 use work::{ShownWork, WorkDialog};
 
@@ -55,12 +57,18 @@ pub struct GradesPageProps {
 pub fn GradesPage(props: &GradesPageProps) -> Html {
     let language = use_translation().languages.spoken;
     use_title(&t!("grades-title"));
-    let count = props.opened.hand_ins.len();
+    let chosen = use_state(|| None::<String>);
+    let files = (props.opened.count, props.opened.hand_ins.len());
+    let sorted = use_memo(files, |_| Sorted::new(&props.opened));
+    let place = sorted.place(chosen.as_deref());
+    let own_files = use_memo((files, place), |_| sorted.only(place, &props.opened).hand_ins);
+    let opened = &OpenedFiles { hand_ins: (*own_files).clone(), ..props.opened.clone() };
+    let count = opened.hand_ins.len();
     let (done, shown) = (use_state(|| 0), use_state(|| None::<ShownWork>));
     let progress = done.setter();
     let links = use_state(|| 0_u32);
-    let all = grade_all(props.opened.clone(), language, move |n| progress.set(n));
-    let grades = use_task((props.opened.count, count, *links), all);
+    let all = grade_all(opened.clone(), language, move |n| progress.set(n));
+    let grades = use_task((files, place, *links), all);
     let needs_lesson = matches!(&grades, Loaded::Failed(why) if why.id == "grades-no-lesson");
     let needs_key = matches!(&grades, Loaded::Failed(why) if why.id == "grades-no-key");
     let own = needs_key.then(|| own_hand_in(&props.opened.hand_ins)).flatten();
@@ -68,6 +76,12 @@ pub fn GradesPage(props: &GradesPageProps) -> Html {
     let show = set_state(&shown);
     let assignment = use_state(|| None::<String>);
     let on_choose = set_state(&assignment).reform(Some);
+    let (column, choose) = (assignment.setter(), chosen.setter());
+    // Canvas has another column for each assignment.
+    let on_switch = Callback::from(move |id| {
+        column.set(None);
+        choose.set(id);
+    });
     let setter = assignment.setter();
     let on_clear = props.on_clear.reform(move |_| setter.set(None));
     let roster = match &props.opened.roster {
@@ -85,8 +99,9 @@ pub fn GradesPage(props: &GradesPageProps) -> Html {
                     <FilePicker />
                     if count > 0 || props.opened.roster.is_some() { <button class="btn" data-action="clear" onclick={on_clear}>{ t!("grades-clear") }</button> }
                 </p>
+                { sorted.buttons(place, &on_switch) }
                 if count > 0 {
-                    { when_loaded(&grades, running, |books| all_results(books, &props.opened, assignment.as_deref(), &on_choose, &show)) }
+                    { when_loaded(&grades, running, |books| all_results(books, opened, assignment.as_deref(), &on_choose, &show)) }
                     { progress_bar(&grades, (*done > 0).then(|| *done as f64 / count as f64)) }
                 }
                 if own.is_none() { <Assignments key={props.opened.count} /> }
@@ -233,7 +248,7 @@ fn results(
             let mut steps = (0..lesson.lesson.steps.len()).chain(lesson.lesson.graded_rules().map(|(level, _)| level));
             let step = steps.nth(result)?;
             let (mut hand_in, own) =
-                (HandIn::parse(hand_ins[source].1.as_ref().ok()?).ok()?, &lesson.lesson.steps[step]);
+                (HandIn::parse(hand_ins.get(source)?.1.as_ref().ok()?).ok()?, &lesson.lesson.steps[step]);
             let title = format!("{} · {}", hand_in.name, step_title(&lesson.lesson, step, &lesson.prose));
             let work = hand_in.steps.remove(own.id())?;
             let seeded = Rc::new((*lesson.lesson).clone().with_seed(hand_in.seed_in(&lesson.lesson)));
