@@ -196,7 +196,7 @@ fn a_roster_decides_which_rows_are_imported(page: &Page) {
     page.value(choose, "Quiz 1 (70)");
     page.read("[data-import=advice]", "Quiz 1 (70)");
     page.click("[data-action=clear]");
-    page.read("[data-import=roster]", "Add the gradebook");
+    page.read("[data-import=roster]", "Add your roster");
     page.pick(".grades input[type=file]", &[&inputs.join("moodle.csv")]);
     page.read("[data-import=roster]", "moodle.csv: 8");
 
