@@ -1,4 +1,4 @@
-// Starts one of a family's programs (crates/core/engine) in a worker. The query names it: `raft` or `search-raft`.
+// Starts one of a family's programs (crates/timed/worker) in a worker. The query names it: `raft` or `search-raft`.
 const family = /^\?([a-z0-9-]+)$/.exec(self.location.search)[1];
 const program = quorumCompile(`engine-${family}_bg.wasm`);
 // A built site can have the program in parts (crates/tools/split). On a first visit, the worker's name says which part it starts

@@ -41,24 +41,25 @@ fn every_message_used_in_code_is_in_the_catalog() {
     let mut missing = Vec::new();
     for (name, markers) in [
         ("apps/web", &["t!(", "Text::new("][..]),
-        ("core/scene", &["Text::new("]),
-        ("core/scene-engine", &["Text::new("]),
-        ("core/scene-model", &["Text::new("]),
-        ("core/play", &["Text::new("]),
-        ("core/worker", &["Text::new("]),
-        ("core/fluent", &["Text::new("]),
+        ("text/catalog", &["Text::new("]),
+        ("timed/engine", &["Text::new("]),
+        ("timed/scene", &["Text::new("]),
+        ("lessons/runner", &["Text::new("]),
+        ("game/worker", &["Text::new("]),
+        ("text/fluent", &["Text::new("]),
         ("protocols", &["Text::new(", "text!("]),
-        ("core/lesson", &["Text::new("]),
-        ("core/checker", &["Text::new("]),
-        ("core/board", &["Text::new("]),
-        ("apps/pages", &["t!("]),
-        ("core/files", &["text!("]),
-        ("core/isolation", &["text!("]),
-        ("apps/programs/src", &["text!("]),
-        ("core/jobs", &["Text::new("]),
-        ("core/engine", &["Text::new("]),
-        ("core/sim", &["Text::new(", "at("]),
-        ("core/kernel", &["Text::new(", "node(", "link("]),
+        ("labs/javascript", &["Text::new(", "text!("]),
+        ("lessons/format", &["Text::new("]),
+        ("simulation/checker", &["Text::new("]),
+        ("game/rules", &["Text::new("]),
+        ("apps/static-html", &["t!("]),
+        ("timed/history-import", &["text!("]),
+        ("simulation/isolation", &["text!("]),
+        ("labs/processes/src", &["text!("]),
+        ("lessons/jobs", &["Text::new("]),
+        ("timed/worker", &["Text::new("]),
+        ("simulation/sim", &["Text::new(", "at("]),
+        ("simulation/kernel", &["Text::new(", "node(", "link("]),
     ] {
         let code = code(name);
         for id in markers.iter().flat_map(|marker| named(&code, marker)) {
@@ -73,22 +74,22 @@ fn every_message_used_in_code_is_in_the_catalog() {
 #[test]
 fn the_page_has_no_unused_messages() {
     let (sentences, broken) = entries(concat!(
-        include_str!("../../crates/core/scene/locales/en.ftl"),
-        include_str!("../../crates/core/scene/locales/panels.en.ftl"),
-        include_str!("../../crates/core/scene/locales/screen.en.ftl"),
-        include_str!("../../crates/core/scene/locales/board.en.ftl")
+        include_str!("../../crates/text/catalog/locales/en.ftl"),
+        include_str!("../../crates/text/catalog/locales/panels.en.ftl"),
+        include_str!("../../crates/text/catalog/locales/screen.en.ftl"),
+        include_str!("../../crates/text/catalog/locales/board.en.ftl")
     ));
     assert_eq!(broken, []);
     let code: String = [
         "apps/web",
-        "apps/pages",
-        "core/scene",
-        "core/scene-engine",
-        "core/scene-model",
-        "core/fluent",
-        "core/kernel",
-        "core/board",
-        "core/checker",
+        "apps/static-html",
+        "text/catalog",
+        "timed/engine",
+        "timed/scene",
+        "text/fluent",
+        "simulation/kernel",
+        "game/rules",
+        "simulation/checker",
         "protocols/common",
     ]
     .map(code)
@@ -179,15 +180,15 @@ fn no_message_gets_an_argument_that_it_does_not_use() {
     let (mut checked, mut wrong) = (0, Vec::new());
     for name in [
         "apps/web",
-        "core/scene",
-        "core/scene-engine",
-        "core/scene-model",
-        "core/fluent",
+        "text/catalog",
+        "timed/engine",
+        "timed/scene",
+        "text/fluent",
         "protocols",
-        "core/lesson",
-        "core/play",
-        "core/sim",
-        "core/kernel",
+        "lessons/format",
+        "lessons/runner",
+        "simulation/sim",
+        "simulation/kernel",
     ] {
         for (id, names) in message_arguments(&code(name)) {
             let Some(args) = places.get(&id) else { continue };

@@ -964,7 +964,7 @@ boot-old = Quorum Lab 需要较新的浏览器：Chrome 或 Edge 123、Firefox 1
 boot-loading = 正在加载 Quorum Lab……
 boot-reload = 刷新
 
-# Code that learners write. The rest is in crates/protocols/javascript.
+# Code that learners write. The rest is in crates/labs/javascript.
 code = 代码
 lesson-no-workshop = 无法加载编辑器。请检查网络连接，然后刷新页面。
 review-title = 这次运行包含代码
@@ -1180,8 +1180,8 @@ index-replaced-circle = 这些课程互相取代（{ $way }）。请删除要保
 index-unknown = index.json 中没有列出“{ $id }”。请改正 ID，或把它从“requires”中删除
 index-circle = 这些课程存在循环依赖（{ $way }）。请从某个“requires”列表中删除其中一课，打破循环
 index-behind = 这一课依赖“{ $id }”，但后者在 index.json 中排得更靠后。请把“{ $id }”移到这一课之前
-index-no-words = 这个单元缺少名称和简介。请在 crates/core/scene/locales/units.en.ftl 中添加“{ $id }”和“{ $id }-about”
-index-no-track-name = 这条路线缺少名称。请在 crates/core/scene/locales/units.en.ftl 中添加“{ $id }”
+index-no-words = 这个单元缺少名称和简介。请在 crates/text/catalog/locales/units.en.ftl 中添加“{ $id }”和“{ $id }-about”
+index-no-track-name = 这条路线缺少名称。请在 crates/text/catalog/locales/units.en.ftl 中添加“{ $id }”
 json-bytes = 文件有 { $bytes } 字节，上限是 { $max }。请拆成两课
 json-format = 文件的格式是 { $format }，但当前版本的 Quorum Lab 只能读取格式 { $reads }。请使用更新的版本，或写上 "format": { $reads } 并按 lessons/README.md 编写
 json-between = 数值必须在 { $min } 到 { $max } 之间，现在是 { $n }

@@ -7,7 +7,7 @@ import { element } from "./workshop-elements.js";
 /** @typedef {keyof typeof API} Language A language other than JavaScript. */
 
 const KEY = "quorum.programming-language";
-/** The same as in `crates/apps/programs/src/language.rs`. */
+/** The same as in `crates/labs/processes/src/language.rs`. */
 const LANGUAGES = {
   go: { name: "Go", ending: ".go", command: "go run ." },
   python: { name: "Python", ending: ".py", command: "python3 server.py" },

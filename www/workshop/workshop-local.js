@@ -1,6 +1,6 @@
 // @ts-check
 // The workshop for a program in another language. It shows the program's files and the results of its tests, either from a
-// recording, or live from `quorum serve -- COMMAND` (`crates/apps/programs/src/live.rs`).
+// recording, or live from `quorum serve -- COMMAND` (`crates/labs/processes/src/live.rs`).
 import { Editor } from "./workshop-editor.js";
 import { element, translator } from "./workshop-elements.js";
 import { languageOf, showApiInText } from "./workshop-language.js";

@@ -10,7 +10,7 @@ use quorum_programs::Launch;
 use crate::table::{Row, Section};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
-const LANGUAGES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/apps/programs/languages");
+const LANGUAGES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/labs/processes/languages");
 
 /// The seconds for a shell command in the folder of the languages, or for JavaScript.
 fn seconds(command: Option<&str>) -> Result<f64> {

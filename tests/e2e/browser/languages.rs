@@ -6,15 +6,15 @@ use serde_json::{Value, json};
 use crate::keyboard::step;
 
 const ENGLISH: [&str; 10] = [
-    include_str!("../../../crates/core/scene/locales/en.ftl"),
-    include_str!("../../../crates/core/scene/locales/units.en.ftl"),
-    include_str!("../../../crates/core/scene/locales/engine.en.ftl"),
-    include_str!("../../../crates/core/scene/locales/panels.en.ftl"),
-    include_str!("../../../crates/core/scene/locales/errors.en.ftl"),
-    include_str!("../../../crates/core/scene/locales/editor.en.ftl"),
-    include_str!("../../../crates/core/scene/locales/tools.en.ftl"),
-    include_str!("../../../crates/core/scene/locales/screen.en.ftl"),
-    include_str!("../../../crates/core/scene/locales/board.en.ftl"),
+    include_str!("../../../crates/text/catalog/locales/en.ftl"),
+    include_str!("../../../crates/text/catalog/locales/units.en.ftl"),
+    include_str!("../../../crates/text/catalog/locales/engine.en.ftl"),
+    include_str!("../../../crates/text/catalog/locales/panels.en.ftl"),
+    include_str!("../../../crates/text/catalog/locales/errors.en.ftl"),
+    include_str!("../../../crates/text/catalog/locales/editor.en.ftl"),
+    include_str!("../../../crates/text/catalog/locales/tools.en.ftl"),
+    include_str!("../../../crates/text/catalog/locales/screen.en.ftl"),
+    include_str!("../../../crates/text/catalog/locales/board.en.ftl"),
     include_str!("../../../crates/protocols/raft/src/raft/locales/en.ftl"),
 ];
 

@@ -10,7 +10,7 @@ use crate::{
     servers::Server,
 };
 
-const SOLUTION: &str = include_str!("../../../crates/apps/programs/languages/python/lock/solution.py");
+const SOLUTION: &str = include_str!("../../../crates/labs/processes/languages/python/lock/solution.py");
 
 fn project(name: &str) -> PathBuf {
     let folder = empty_folder(name);

@@ -3,10 +3,10 @@
 
 // The kernel's tiny lease protocol, which is only correct within its timing bounds, and its helpers.
 #[allow(dead_code, unused_macros, unused_imports)]
-#[path = "../../../crates/core/kernel/tests/tiny/bench.rs"]
+#[path = "../../../crates/simulation/kernel/tests/tiny/bench.rs"]
 mod bench;
 mod lab_protocol;
-#[path = "../../../crates/core/kernel/tests/tiny/lease/protocol.rs"]
+#[path = "../../../crates/simulation/kernel/tests/tiny/lease/protocol.rs"]
 mod protocol;
 
 use bench::c;

@@ -60,7 +60,7 @@ pub fn texts(folder: &Path, language: &str) -> Vec<PathBuf> {
 
 /// The whole English catalog, as its files are now.
 pub fn english(root: &Path) -> std::io::Result<String> {
-    let files = ["crates/core/scene", "crates/protocols"].map(|folder| texts(&root.join(folder), "en")).concat();
+    let files = ["crates/text/catalog", "crates/protocols", "crates/labs"].map(|folder| texts(&root.join(folder), "en")).concat();
     Ok(files.iter().map(fs::read_to_string).collect::<Result<Vec<_>, _>>()?.join("\n"))
 }
 
@@ -70,6 +70,6 @@ pub fn english(root: &Path) -> std::io::Result<String> {
 /// If the language has no file in `www/locales`.
 pub fn catalog(root: &Path, language: &str) -> std::io::Result<String> {
     let mut files = vec![root.join(format!("www/locales/{language}.ftl"))];
-    files.extend(texts(&root.join("crates/protocols"), language));
+    files.extend(["crates/protocols", "crates/labs"].iter().flat_map(|folder| texts(&root.join(folder), language)));
     Ok(files.iter().map(fs::read_to_string).collect::<Result<Vec<_>, _>>()?.join("\n"))
 }

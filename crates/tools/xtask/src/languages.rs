@@ -10,7 +10,7 @@ use std::path::PathBuf;
 const LABS: [&str; 6] = ["at-most-once", "checkout", "lock", "map-reduce", "paxos", "raft"];
 
 fn folder(project: &Project) -> PathBuf {
-    project.root.join("crates/apps/programs/languages")
+    project.root.join("crates/labs/processes/languages")
 }
 
 /// Gets Debian's Go and Python, unless the machine has both.

@@ -73,7 +73,7 @@ pub fn javascript(project: &Project) -> Result<()> {
         "--strict",
         "--target",
         "es2022",
-        "crates/protocols/javascript/server.d.ts",
+        "crates/labs/javascript/server.d.ts",
     ];
     shell::run(project.command("node").arg(&tsc).args(options).args(&files))?;
     // These ask for the check with `@ts-check`, because they import files without types.

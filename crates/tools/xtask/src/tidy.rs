@@ -89,11 +89,11 @@ fn the_core_and_the_page_depend_on_no_protocol() {
     let package = |text: &str| text.split('"').nth(1).expect("a package starts with its name").to_owned();
     let above_core = manifests
         .iter()
-        .filter(|(path, _)| path.starts_with("crates/protocols") || path.starts_with("crates/apps/dispatch"));
+        .filter(|(path, _)| path.starts_with("crates/protocols") || path.starts_with("crates/labs"));
     let above_core: Vec<String> = above_core.map(|(_, text)| package(text)).collect();
     let mut wrong = Vec::new();
     for (path, text) in &manifests {
-        let is_core = path.starts_with("crates/core");
+        let is_core = ["simulation", "game", "lessons", "timed", "text"].iter().any(|it| path.starts_with(format!("crates/{it}")));
         if !is_core
             && !["web", "pages", "protocol-list"].iter().any(|app| path.starts_with(format!("crates/apps/{app}")))
         {

@@ -2,7 +2,7 @@
 //! every allocation.
 
 #[cfg(not(target_arch = "wasm32"))]
-#[path = "../../../../crates/core/files/tests/transactions/database.rs"]
+#[path = "../../../../crates/timed/history-import/tests/transactions/database.rs"]
 mod database;
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -1,4 +1,4 @@
-//! The libraries, starters, solutions and planted bugs in `crates/apps/programs/languages`.
+//! The libraries, starters, solutions and planted bugs in `crates/labs/processes/languages`.
 
 use quorum_programs::Language::{self, Go, Python, Rust};
 use quorum_programs::{Launch, Live};
@@ -31,7 +31,7 @@ fn solves(language: Language, lab: &str) {
 }
 
 fn has_the_failures_of_javascript(language: Language) {
-    let bugs: Vec<Value> = serde_json::from_str(&ours("crates/apps/programs/languages/bugs.json")).expect("JSON");
+    let bugs: Vec<Value> = serde_json::from_str(&ours("crates/labs/processes/languages/bugs.json")).expect("JSON");
     assert!(bugs.len() >= 10);
     for bug in &bugs {
         let [lab, step, fails] = ["lab", "step", "fails"].map(|field| text(&bug[field]));

@@ -9,7 +9,7 @@ use crate::{Folder, ours};
 /// One of our programs, such as `lock/solution`.
 pub fn example(language: Language, name: &str) -> String {
     let end = ["/main.go", ".py", ".rs"][language as usize];
-    ours(&format!("crates/apps/programs/languages/{}/{name}{end}", language.id()))
+    ours(&format!("crates/labs/processes/languages/{}/{name}{end}", language.id()))
 }
 
 pub fn edited(code: &str, edits: &[[&str; 2]]) -> String {

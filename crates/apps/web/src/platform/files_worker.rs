@@ -1,4 +1,4 @@
-//! The connection to the worker that reads histories, hand-ins, rosters and other encodings than UTF-8 (`crates/core/files`).
+//! The connection to the worker that reads histories, hand-ins, rosters and other encodings than UTF-8 (`crates/timed/history-import`).
 
 use quorum_kernel::Text;
 use quorum_scene::{HistoryView, Roster};

@@ -1,4 +1,4 @@
-//! Turns a recording into the payload of a link, and back. `crates/core/sim/src/link.rs` defines the format and its limits.
+//! Turns a recording into the payload of a link, and back. `crates/simulation/sim/src/link.rs` defines the format and its limits.
 //! The browser does the compression.
 
 use js_sys::Uint8Array;

@@ -1,5 +1,5 @@
-//! The connection to a family's worker that checks lessons and grades hand-ins (`crates/core/engine/src/search.rs`). For
-//! lessons with code, that's the engine of `crates/protocols/javascript`.
+//! The connection to a family's worker that checks lessons and grades hand-ins (`crates/timed/worker/src/search.rs`). For
+//! lessons with code, that's the engine of `crates/labs/javascript`.
 
 use std::{cell::Cell, rc::Rc};
 

@@ -1,4 +1,4 @@
-//! Writes the site's HTML pages: `www/index.html`, filled with the text from `crates/apps/pages`, and the chapters.
+//! Writes the site's HTML pages: `www/index.html`, filled with the text from `crates/apps/static-html`, and the chapters.
 
 use super::files::{Files, read_text};
 use super::{comments::without_comments, parts, programs::loader};
@@ -16,7 +16,7 @@ pub const PROGRAMS: &str = "app-PROGRAMS/";
 /// Asks for the font before the first screen is laid out. Its text moves if the font comes after the first paint.
 const LOAD_FONT: &str = "<script>document.fonts.load(\"1em Figtree\").catch(() => {});</script>\n";
 
-/// What `crates/apps/pages` makes from the lessons.
+/// What `crates/apps/static-html` makes from the lessons.
 pub struct Contents {
     /// The text of each page: first the start page, then the lessons in their order.
     pub pages: Vec<Value>,

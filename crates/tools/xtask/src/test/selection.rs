@@ -61,7 +61,7 @@ const RULES: [Rule; 14] = [
     Rule { paths: &["*.rs", "*Cargo.toml", "*.html", "*.css", "*.md"], native: &[TIDY], browser: &[] },
     Rule { paths: &["crates/apps/web/"], native: &[(ENGINE, "catalog::")], browser: &[] },
     Rule {
-        paths: &["www/workshop/", "crates/protocols/javascript/src/", "crates/apps/engines/node/"],
+        paths: &["www/workshop/", "crates/labs/javascript/src/", "crates/apps/engines/node/"],
         native: &[],
         browser: &["labs::"],
     },
@@ -75,7 +75,7 @@ const RULES: [Rule; 14] = [
             "crates/tools/xtask/src/serve/",
             "crates/tools/xtask/src/site/",
             "crates/tools/offline/",
-            "crates/apps/pages/",
+            "crates/apps/static-html/",
         ],
         native: &[],
         browser: &["first_screen::", "offline::", "on_demand::", "pages::", "retries::", "servers::"],
@@ -140,7 +140,7 @@ impl Selection {
             // Without a manifest, that's an update of the dependencies.
             || files.iter().any(|file| file == "Cargo.lock") && !files.iter().any(|file| file.ends_with("Cargo.toml"));
         selection.has_javascript = files.iter().any(|file| file.ends_with(".js") || file.ends_with(".ts"));
-        selection.has_lab_libraries = files.iter().any(|file| file.starts_with("crates/apps/programs/languages/"));
+        selection.has_lab_libraries = files.iter().any(|file| file.starts_with("crates/labs/processes/languages/"));
         let whole = selection.whole_targets(project);
         // The command line's tests only check the changed lessons if they run on their own, with the lessons' names.
         selection.native.retain(|target, _| *target == CLI || !whole.contains(*target));
@@ -281,7 +281,7 @@ mod tests {
 
     #[test]
     fn a_text_selects_the_tests_of_texts_and_no_dependents() {
-        let selection = select("crates/core/scene/locales/en.ftl");
+        let selection = select("crates/text/catalog/locales/en.ftl");
         assert_eq!(names(&selection.packages), ["quorum-scene"]);
         assert!(selection.native[ENGINE].contains("catalog::"), "{selection:?}");
     }
@@ -306,8 +306,8 @@ mod tests {
         assert!(["quorum-chubby", "quorum-cli", "quorum-tests"].iter().all(|name| paxos.packages.contains(*name)));
         assert!(!paxos.packages.contains("quorum-zab") && paxos.lessons.contains("invent-paxos"));
         assert_eq!(names(&select("crates/protocols/paxos/tests/main.rs").packages), ["quorum-paxos"]);
-        assert!(!select("crates/core/lesson/src/lib.rs").packages.contains("quorum-paxos"));
-        assert!(select("crates/core/kernel/src/lib.rs").packages.contains("quorum-paxos"));
+        assert!(!select("crates/lessons/format/src/lib.rs").packages.contains("quorum-paxos"));
+        assert!(select("crates/simulation/kernel/src/lib.rs").packages.contains("quorum-paxos"));
         assert!(select("Cargo.toml").is_everything && select("Cargo.lock").is_everything);
     }
 

@@ -147,10 +147,10 @@ impl Page {
 /// The IDs of the messages in the files that a constant in `i18n.rs` lists.
 fn messages(constant: &str) -> BTreeSet<String> {
     let (_, code) =
-        sources(&["i18n.rs"]).into_iter().find(|(path, _)| path.starts_with("crates/core")).expect("it's there");
+        sources(&["i18n.rs"]).into_iter().find(|(path, _)| path.starts_with("crates/text")).expect("it's there");
     let (_, list) = code.split_once(&format!("const {constant}:")).expect("the constant is there");
     let list = list.split("];").next().unwrap_or_default();
-    let is_listed = |path: &str| path.strip_prefix("crates/core/scene/").is_some_and(|path| list.contains(path));
+    let is_listed = |path: &str| path.strip_prefix("crates/text/catalog/").is_some_and(|path| list.contains(path));
     let catalogs = sources(&[".ftl"]).into_iter().filter(|(path, _)| is_listed(&name(path).replace('\\', "/")));
     let lines = String::from_iter(catalogs.map(|(_, text)| text));
     let ids = BTreeSet::from_iter(lines.lines().filter_map(|line| Some(line.split_once(" =")?.0.to_owned())));
@@ -207,8 +207,8 @@ fn each_message_has_arrived_before_the_code_that_uses_it() {
             early.extend(ids.iter().map(|id| format!("{list}: {id}, for {}", module.join("::"))));
         }
     }
-    for (path, code) in sources(&[".rs"]).iter().filter(|(path, _)| path.starts_with("crates/core/board/src")) {
+    for (path, code) in sources(&[".rs"]).iter().filter(|(path, _)| path.starts_with("crates/game/rules/src")) {
         early.extend(used(code, &not_first).iter().map(|id| format!("FIRST_ENGLISH: {id}, for {}", name(path))));
     }
-    assert_none(early, "move each message to a file of that list in crates/core/scene/src/i18n.rs");
+    assert_none(early, "move each message to a file of that list in crates/text/catalog/src/i18n.rs");
 }

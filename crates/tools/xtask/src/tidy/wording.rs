@@ -67,7 +67,7 @@ fn texts_use_standard_terms_and_plain_english() {
     let texts: Vec<String> = TEXTS.iter().flat_map(|pattern| matching(pattern)).collect();
     for file in [
         "lessons/raft-election/en.md",
-        "crates/core/scene/locales/en.ftl",
+        "crates/text/catalog/locales/en.ftl",
         "crates/protocols/raft/src/raft/locales/en.ftl",
     ] {
         assert!(texts.iter().any(|text| text == file), "{file} isn't checked, only {texts:?}");

@@ -55,7 +55,7 @@ pub fn freeze(freezer: &mut Freezer) {
     // A learner's project has its own copy of the library, which speaks the line protocol of its release.
     for file in ["quorum.py", "probe.py", "at-most-once/solution.py"] {
         let name = file.trim_start_matches("at-most-once/");
-        freezer.copy(&format!("crates/apps/programs/languages/python/{file}"), &format!("python/{name}"));
+        freezer.copy(&format!("crates/labs/processes/languages/python/{file}"), &format!("python/{name}"));
     }
     freezer.write("histories/write-skew.edn", WRITE_SKEW);
     freezer.write("histories/stale-transaction.edn", STALE_TRANSACTION);

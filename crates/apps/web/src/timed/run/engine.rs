@@ -1,6 +1,6 @@
 //! The connection between the page and the engine: commands go in, and scenes come out.
 //!
-//! Each protocol family has its own program (`crates/core/engine`), which runs in a worker. It's loaded when a run of that
+//! Each protocol family has its own program (`crates/timed/worker`), which runs in a worker. It's loaded when a run of that
 //! family is opened.
 
 use std::{cell::RefCell, rc::Rc};

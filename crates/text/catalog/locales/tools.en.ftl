@@ -1,7 +1,7 @@
 # What the instructors' tools report: the lesson check, grades, rosters and histories. Also the text of plain pages.
 
-index-no-words = the unit needs a name and a description. Add “{ $id }” and “{ $id }-about” to crates/core/scene/locales/units.en.ftl
-index-no-track-name = the track needs a name. Add “{ $id }” to crates/core/scene/locales/units.en.ftl
+index-no-words = the unit needs a name and a description. Add “{ $id }” and “{ $id }-about” to crates/text/catalog/locales/units.en.ftl
+index-no-track-name = the track needs a name. Add “{ $id }” to crates/text/catalog/locales/units.en.ftl
 check-no-part = the step “{ $step }” hides “{ $name }”, but no card shows that. Name a field or a timer in kebab case, or “details” or “lost”
 check-no-english = en.md: the file is missing. Every lesson needs its English text
 check-student-copy = this is a copy for students, so it has no solutions to check. Check the original instead

@@ -1,6 +1,6 @@
 //! Text for people, as a message ID with arguments, so that it can be shown in any language.
 //!
-//! Protocols don't contain sentences, only message IDs. The sentences are in the text catalog: `crates/core/scene/locales/`,
+//! Protocols don't contain sentences, only message IDs. The sentences are in the text catalog: `crates/text/catalog/locales/`,
 //! and `locales/` in each protocol's folder.
 
 use core::fmt;

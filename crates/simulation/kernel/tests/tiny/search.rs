@@ -1,6 +1,6 @@
 //! A breadth-first search through everything that can happen to a tiny protocol.
 //!
-//! The real search is in `crates/core/checker`. Thirty lines are enough here, because worlds can be compared, and the kernel
+//! The real search is in `crates/simulation/checker`. Thirty lines are enough here, because worlds can be compared, and the kernel
 //! lists the possible actions.
 
 use std::collections::{BTreeSet, VecDeque};

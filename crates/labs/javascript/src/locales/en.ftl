@@ -1,4 +1,4 @@
-# Servers that learners write (crates/protocols/javascript), and the workshop in which they write them (www/workshop).
+# Servers that learners write (crates/labs/javascript), and the workshop in which they write them (www/workshop).
 
 ## The stage
 node = Your servers

@@ -7,7 +7,7 @@ use quorum_scene::i18n::LinkedEnglish;
 use quorum_sim::{Listing, ProtocolView};
 
 /// The English text about servers that learners write.
-pub const FOR_PROGRAMS: &str = include_str!("../../../protocols/javascript/src/locales/en.ftl");
+pub const FOR_PROGRAMS: &str = include_str!("../../../labs/javascript/src/locales/en.ftl");
 
 /// The English text in Fluent syntax: for the page, the engine and every protocol.
 pub fn english() -> Vec<&'static str> {
