@@ -1,7 +1,7 @@
 //! An engine for tests, and a shortcut for commands that return a scene.
 
 use quorum_scene::{Command, Problem, Reply, Scene};
-use quorum_scene_engine::Engine;
+use quorum_timed_engine::Engine;
 
 /// An engine with all protocols. The page loads a separate engine for each family instead.
 pub fn engine() -> Engine {

@@ -2,18 +2,15 @@
 //! smoke test (`tests/hostile.rs`) call these functions. For any input, they have to return quickly, and every message
 //! has to come from the catalog.
 
-use quorum_files::{
-    hand_ins::HandIns,
-    history::{HistoryFile, view_of},
-};
+use quorum_class_import::hand_ins::HandIns;
+use quorum_gradebook::{Gradebook, GradedFile};
+use quorum_history_import::{HistoryFile, view_of};
 use quorum_javascript::{Assignment, Judge};
 use quorum_kernel::{Contract, Text};
 use quorum_lesson::{Bundle, Lesson, SavedProgress, prose::Prose, student_copy};
-use quorum_scene::{
-    Command, DiagramOptions, Gradebook, GradedFile, LessonSource, Problem, Reply, Scene, ViewBody, i18n::say, link,
-    recorded_lesson,
-};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, DiagramOptions, LessonSource, Problem, Reply, Scene, ViewBody, link, recorded_lesson};
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 use crate::Ask;
 
@@ -93,7 +90,7 @@ pub fn history(data: &[u8]) {
 
 /// Tests a file from a course system.
 pub fn upload(data: &[u8]) {
-    quorum_files::roster::read(data).err().iter().for_each(|why| assert_displayable(&say(why)));
+    quorum_class_import::roster::read(data).err().iter().for_each(|why| assert_displayable(&say(why)));
     let mut class = HandIns::default();
     let added = class.add(if data.starts_with(b"PK") { "a.zip" } else { "a.txt" }, "", std::io::Cursor::new(data));
     for (path, found) in class.files {

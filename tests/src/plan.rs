@@ -2,7 +2,7 @@
 //! solution waits for before each action. The walk in the browser and the walk through the engine both follow these plans.
 
 use quorum_lesson::{Lesson, StepTask};
-use quorum_play::{AnyProtocol, BoundLesson, BoundMove, BoundPuzzle, BoundStep, Task, begin_in, play};
+use quorum_lesson_runner::{AnyProtocol, BoundLesson, BoundMove, BoundPuzzle, BoundStep, Task, begin_in, play};
 use quorum_sim::History;
 
 /// What a learner has to know to finish a step.
@@ -67,7 +67,7 @@ fn plan(protocol: &AnyProtocol, step: &BoundStep, history: &mut History) -> Resu
     step.run_to_turn(history).and_then(|()| play(&step.task.script(), history)).map_err(|why| why.to_string())?;
     let answer = match &step.task {
         Task::Turn { .. } => {
-            Some(quorum_play::turn_of(protocol, step).map_err(|why| why.to_string())?.right().id.clone())
+            Some(quorum_lesson_runner::turn_of(protocol, step).map_err(|why| why.to_string())?.right().id.clone())
         }
         Task::Quiz { right, .. } => Some(right.clone()),
         // The first combination has all rules, and the second one lacks the first rule.

@@ -3,8 +3,9 @@
 use std::time::{Duration, Instant};
 
 use quorum_lesson::prose::Prose;
-use quorum_scene::{Command, LessonSource, i18n::say};
+use quorum_scene::{Command, LessonSource};
 use quorum_tests::Ask;
+use quorum_text::say;
 
 use crate::act;
 

@@ -5,8 +5,9 @@ use quorum_protocols::{
     IDS, Visitor, orchestrator::Orchestrator, raft::Raft, redis::Redlock, sharding::Sharding, spanner::Spanner,
     three_phase_commit::ThreePhaseCommit, visit,
 };
-use quorum_scene::{Caption, Command, Scenario, i18n::say};
+use quorum_scene::{Caption, Command, Scenario};
 use quorum_tests::Ask;
+use quorum_text::say;
 
 /// Sends `requests` from the first client, runs up to `events` events, and returns the captions.
 fn captions(scenario: Scenario, requests: &[&str], events: usize) -> Vec<Caption> {

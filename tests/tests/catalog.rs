@@ -7,7 +7,7 @@ use std::{
 };
 
 use quorum_dispatch::english;
-use quorum_scene::i18n::entries;
+use quorum_text::entries;
 
 const INDEX_HTML: &str = include_str!("../../www/index.html");
 
@@ -96,7 +96,7 @@ fn the_page_has_no_unused_messages() {
     .concat()
         + INDEX_HTML;
     let verbs =
-        quorum_board::frame::Verb::ALL.map(|(_, word)| [format!("board-verb-{word}"), format!("board-did-{word}")]);
+        quorum_game::frame::Verb::ALL.map(|(_, word)| [format!("board-verb-{word}"), format!("board-did-{word}")]);
     let ids = sentences.iter().map(|sentence| &sentence.id).filter(|id| !verbs.as_flattened().contains(id));
     let unused: Vec<_> = ids.filter(|id| !code.contains(&format!("\"{id}\""))).collect();
     assert!(unused.is_empty(), "unused messages: {unused:?}");

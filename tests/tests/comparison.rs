@@ -1,7 +1,7 @@
 //! Comparison runs follow the lesson's run through every action and every undo.
 
 use quorum_scene::{Command, ManualAction, NodeStatus, Scenario, Scene};
-use quorum_scene_engine::Engine;
+use quorum_timed_engine::Engine;
 
 use crate::ask;
 

@@ -2,9 +2,10 @@
 
 use quorum_lesson::SavedProgress;
 use quorum_protocols::raft::Raft;
-use quorum_scene::{Change, Command, Fate, LessonSource, NodeStatus, Scenario, Scene, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Change, Command, Fate, LessonSource, NodeStatus, Scenario, Scene};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 use crate::{act, saving::open};
 

@@ -1,9 +1,10 @@
 //! Tests “Why?” and “Did it matter?” with the commands that the page sends.
 
 use quorum_protocols::raft::Raft;
-use quorum_scene::{CausalRole, Command, Scenario, Scene, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{CausalRole, Command, Scenario, Scene};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 use crate::act;
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_lesson::{Curriculum, Glossary, prose::Prose};
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 use crate::lessons::file as read;
 

@@ -2,8 +2,8 @@
 
 use quorum_kernel::NodeId;
 use quorum_scene::{Command, Fate, Scenario, Scene};
-use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
+use quorum_timed_engine::Engine;
 
 use crate::act_all;
 

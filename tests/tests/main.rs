@@ -35,10 +35,11 @@ mod wire;
 use std::path::{Path, PathBuf};
 
 use quorum_kernel::LabProtocol;
-use quorum_scene::{Command, Scenario, Scene, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, Scenario, Scene};
 use quorum_sim::History;
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 fn act(label: &str) -> Command {
     Command::Act { label: label.to_owned() }

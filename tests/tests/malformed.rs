@@ -11,8 +11,13 @@ use quorum_kernel::Text;
 use quorum_lesson::{
     BYTES_MAX, GLOSSARY_BYTES_MAX, Glossary, PROGRESS_BYTES_MAX, SavedProgress, prose::PROSE_BYTES_MAX,
 };
-use quorum_scene::{Command, LessonSource, RECORDING_BYTES_MAX, i18n::say, link, link::PAYLOAD_MAX, read_lesson};
+use quorum_scene::{
+    Command, LessonSource, RECORDING_BYTES_MAX,
+    link::{self, PAYLOAD_MAX},
+    read_lesson,
+};
 use quorum_tests::Ask;
+use quorum_text::say;
 
 /// A valid lesson and its text.
 const LESSON: &str = r#"{ "format": 1, "id": "broken", "minutes": 5, "scenario": { "protocol": "raft", "servers": 3, "seed": "1" },

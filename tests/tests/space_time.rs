@@ -6,11 +6,12 @@ use quorum_kernel::{NodeId, inspect::Look};
 use quorum_protocols::{families::All, raft::Raft};
 use quorum_scene::{
     Command, DiagramEvent, DiagramFate, DiagramMessage, DiagramOptions, DiagramPlace, Reply, Scenario, Scene,
-    SpaceTime, ViewBody, i18n::say,
+    SpaceTime, ViewBody,
 };
-use quorum_scene_engine::Engine;
 use quorum_sim::{FlightName, History, MessageStatus};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 use crate::act_on as act;
 

@@ -2,9 +2,10 @@
 
 use quorum_kernel::{NodeId, inspect::Tone};
 use quorum_protocols::{hash_ring::HashRing, raft::Raft};
-use quorum_scene::{BarView, Command, Ink, LaneView, LanesView, OpenView, Scenario, Scene, Shape, ViewBody, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{BarView, Command, Ink, LaneView, LanesView, OpenView, Scenario, Scene, Shape, ViewBody};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 use crate::act_on as act;
 

@@ -3,9 +3,10 @@
 use std::{fs, path::Path};
 
 use quorum_dispatch::protocols;
+use quorum_kernel::Family;
 use quorum_protocols::{FAMILIES, families, family_of};
-use quorum_scene::{Answer, Command, EngineRequest, Family, LessonSource, Reply, WorkerMessage};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Answer, Command, EngineRequest, LessonSource, Reply, WorkerMessage};
+use quorum_timed_engine::Engine;
 use serde_json::json;
 
 /// A lab whose commands and replies are serialized and parsed again, as they are for a worker.

@@ -12,7 +12,7 @@
   // The address changes without a reload, which would break relative links.
   for (const link of document.querySelectorAll("link")) link.setAttribute("href", link.href);
 
-  // The same choice as `pick` in `crates/text/catalog/src/i18n/language.rs`.
+  // The same choice as `pick` in `crates/text/catalog/src/language.rs`.
   const wanted = navigator.languages.flatMap(tag => [tag, tag.split("-")[0]]);
   try { wanted.unshift(localStorage.getItem("quorum.language")); } catch {}
   const language = wanted.find(code => code === "en" || page.languages.includes(code)) ?? "en";

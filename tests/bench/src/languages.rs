@@ -5,7 +5,7 @@ use std::{env, fs, path::Path, process::Command, time::Instant};
 use anyhow::{Result, anyhow, ensure};
 use quorum_javascript::{Assignment, Judge};
 use quorum_kernel::Contract;
-use quorum_programs::Launch;
+use quorum_lab_processes::Launch;
 
 use crate::table::{Row, Section};
 
@@ -24,7 +24,7 @@ fn seconds(command: Option<&str>) -> Result<f64> {
     let code = program.as_ref().map_or(script, |program| program.code());
     let start = Instant::now();
     let progress =
-        quorum_programs::judge(move || Judge::tests(&assignment, &code), launch.zip(program), None, |_| true);
+        quorum_lab_processes::judge(move || Judge::tests(&assignment, &code), launch.zip(program), None, |_| true);
     ensure!(progress.map_err(|fault| anyhow!("{fault:?}"))?.report.failure.is_none(), "{command:?} fails a test");
     Ok(start.elapsed().as_secs_f64())
 }

@@ -1,6 +1,6 @@
 //! Checks of the board: runs that were played by hand, and the moves that a game has stored.
 
-use quorum_board::{AnyBoard, Game, Opening, Session, Solution, screen::Saved};
+use quorum_game::{AnyBoard, Game, Opening, Session, Solution, screen::Saved};
 use quorum_kernel::Text;
 use quorum_lesson::{BoardRun, Lesson};
 use serde_json::{Value, json};

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use quorum_board::format::BoardStep;
+use quorum_game::format::BoardStep;
 use quorum_lesson::{Lesson, StepTask, edition_file, task_digest};
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@ use quorum_checker::search_job::SearchResult;
 use quorum_lesson::{Attempt, StepSearchResult};
 use quorum_protocols::families;
 use quorum_scene::{Command, FixStatus, LessonSource, LessonView, PuzzleOutcome, Recording, Reply, Scene, TaskView};
-use quorum_scene_engine::Engine;
+use quorum_timed_engine::Engine;
 
 /// How often the learner presses Play before giving up.
 const PRESSES_MAX: usize = 200;

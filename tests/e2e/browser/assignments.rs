@@ -2,8 +2,8 @@
 
 use std::{fs, path::Path};
 
-use quorum_board::Solution;
 use quorum_e2e::{LAPTOP, PHONE, Page, browser_test};
+use quorum_game::Solution;
 use quorum_lesson::{
     Bundle, HandIn, Lesson,
     assignment::{Order, for_students, key_file, sealed, students_file},

@@ -1,7 +1,7 @@
 //! Games on the board, by mouse, touch and keyboard. `tests/tests/lessons/games.rs` tests their rules.
 
-use quorum_board::Press;
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, browser_test, visit};
+use quorum_game::Press;
 use quorum_lesson::Lesson;
 use serde_json::Value;
 
@@ -80,10 +80,8 @@ fn a_level_is_won_on_the_picture_and_repaired_against_the_gremlin(page: &Page) {
 #[browser_test(PHONE.still())]
 fn a_rule_is_written_as_a_table_broken_blamed_and_corrected(page: &Page) {
     page.go("lessons/invent-paxos/?step=two-votes");
-    let (game, board) = (
-        lesson("invent-paxos").game().expect("a game"),
-        quorum_board::AnyBoard::of::<quorum_protocols::paxos::Paxos>(),
-    );
+    let (game, board) =
+        (lesson("invent-paxos").game().expect("a game"), quorum_game::AnyBoard::of::<quorum_protocols::paxos::Paxos>());
     for (press, _) in game.shortest_way(board, 9).expect("a level") {
         let Press::Move(label) = press else { break };
         page.tap(&format!("[data-move='{label}']"));

@@ -2,8 +2,8 @@
 
 use quorum_e2e::{LAPTOP, PHONE, Page, browser_test};
 use quorum_scene::{Command, LessonSource};
-use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
+use quorum_timed_engine::Engine;
 use serde_json::json;
 
 use crate::walk::screen::go_on_until;

@@ -1,7 +1,7 @@
 //! Homework and practice on the board. `tests/tests/lessons/homework.rs` tests their levels and grades.
 
-use quorum_board::{Order, format::BoardStep};
 use quorum_e2e::{LAPTOP, PHONE, Page, browser_test};
+use quorum_game::{Order, format::BoardStep};
 use quorum_lesson::HandIn;
 
 use crate::{
@@ -56,7 +56,7 @@ fn practice_needs_no_name_keeps_its_level_after_a_reload_and_has_another_one(pag
     page.see("[data-action=hint]");
     assert_eq!(page.value(order, ""), first);
     let order_now: Order = serde_json::from_value(first.clone()).expect("an order");
-    let (mut set, raft) = (lesson(SET), quorum_board::AnyBoard::of::<quorum_protocols::raft::Raft>());
+    let (mut set, raft) = (lesson(SET), quorum_game::AnyBoard::of::<quorum_protocols::raft::Raft>());
     let (index, level) = set.game().and_then(|game| game.practice(raft, order_now)).expect("a level");
     set.steps[index] = BoardStep::Level(Box::new(level)).into();
     solve(page, &set, index, || {});

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use quorum_board::Press;
 use quorum_e2e::{LAPTOP, Page, browser_test, visit};
+use quorum_game::Press;
 use quorum_lesson::{Lesson, SavedProgress};
 use serde_json::{Value, json};
 

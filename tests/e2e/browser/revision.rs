@@ -1,7 +1,7 @@
 //! What learners take with them: a win's dialogs, the sheet, routes, and mistakes that come back.
 
-use quorum_board::Solution;
 use quorum_e2e::{LAPTOP, PHONE, Page, browser_test};
+use quorum_game::Solution;
 use quorum_lesson::{HandIn, SavedProgress, StepWork};
 use serde_json::json;
 
@@ -134,9 +134,9 @@ fn a_missed_exam_comes_back_on_a_later_day_until_it_is_solved(page: &Page) {
     let seed = page.value("Number(/position=(\\d+)/.exec(location.href)[1])", "").as_u64().expect("a seed") as u32;
     let mut review = lesson(RAFT).review("exam-crowns", seed).expect("an exam");
     let board = quorum_protocols::boards().into_iter().find(|it| it.id == "raft").expect("a board");
-    let order = quorum_board::Order { seed, difficulty: quorum_board::Difficulty::Review };
+    let order = quorum_game::Order { seed, difficulty: quorum_game::Difficulty::Review };
     let (index, level) = review.game().expect("a game").practice(board, order).expect("a position");
-    review.steps[index] = quorum_board::format::BoardStep::Level(Box::new(level)).into();
+    review.steps[index] = quorum_game::format::BoardStep::Level(Box::new(level)).into();
     solve(page, &review, index, || {});
     page.click("[data-main=next]");
     page.see(".landing");

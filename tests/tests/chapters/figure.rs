@@ -8,10 +8,11 @@ use std::{
 
 use quorum_kernel::{NodeId, Text};
 use quorum_lesson::Lesson;
-use quorum_play::{BoundLesson, play};
-use quorum_scene::{Command, EventIcon, Fate, Scene, i18n::say};
+use quorum_lesson_runner::{BoundLesson, play};
+use quorum_scene::{Command, EventIcon, Fate, Scene};
 use quorum_sim::{ProtocolInfo, Recording, link};
 use quorum_tests::Ask;
+use quorum_text::say;
 use serde::Deserialize;
 use serde_json::{Value, json};
 

@@ -4,10 +4,10 @@
 use proptest::prelude::*;
 use quorum_kernel::{Action, LabProtocol, NodeId, Step, Trace};
 use quorum_protocols::raft::Raft;
-use quorum_scene::i18n::say;
 use quorum_sim::{
     Availability, FlightName, History, LabeledAction, Link, LinkEnds, Micros, Offer, Origin, Run, Scenario,
 };
+use quorum_text::say;
 
 use super::beat::Beat;
 

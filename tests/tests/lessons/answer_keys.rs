@@ -7,8 +7,9 @@ use std::{
 
 use quorum_kernel::NodeId;
 use quorum_lesson::prose::Prose;
-use quorum_scene::{Command, LessonSource, PlayedSolution};
+use quorum_scene::{Command, LessonSource};
 use quorum_tests::Ask;
+use quorum_timed_words::PlayedSolution;
 
 use super::{file, guided, lesson, source};
 

@@ -1,16 +1,17 @@
 //! Games as assigned work: what a student's page gives away, what the grader finds out, and what the table says.
 
-use quorum_board::{
+use quorum_game::{
     Opening, Press, Screen, Session, Solution,
     screen::{Advice, Saved, Task},
 };
+use quorum_gradebook::{Assignment, Gradebook, GradedFile, Roster, with_titles};
 use quorum_lesson::{
     HandIn, Lesson, StepGrade, StepWork,
     author::{Answer, Request, Work},
     prose::Prose,
     student_copy,
 };
-use quorum_scene::{Assignment, Gradebook, GradedFile, Roster, i18n::say, with_titles};
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{

@@ -2,18 +2,20 @@
 
 use std::{collections::BTreeSet, sync::LazyLock};
 
-use quorum_board::{
+use quorum_game::{
     Assigned, Game, Opening, Press, Session, Solution,
     format::Level,
     generator::looks,
     screen::{Saved, Task, Told},
 };
+use quorum_gradebook::{Gradebook, GradedFile, Roster, RosterMember, refuse_classmates_files};
 use quorum_lesson::{
     Bundle, HandIn, Lesson, Receipt, StepGrade, StepWork,
     assignment::{Order, check_key, companion, for_students},
     grader_copy,
 };
-use quorum_scene::{Gradebook, GradedFile, Roster, RosterMember, i18n::say, read_lesson, refuse_classmates_files};
+use quorum_scene::read_lesson;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{curriculum, file, games::after, homework::board, lesson, source};
@@ -104,7 +106,7 @@ fn a_set_gets_positions_that_no_public_page_has_and_that_the_check_proves() {
         let mut game = lesson.game().expect("a game");
         Vec::from_iter(positions(lesson.steps[index].level().expect("a level")).into_iter().map(|level| {
             let rules = level.rules.clone();
-            game.steps[index] = quorum_board::format::BoardStep::Level(Box::new(level));
+            game.steps[index] = quorum_game::format::BoardStep::Level(Box::new(level));
             (rules, looks(&*game.arena(board(lesson), index).expect("a level")))
         }))
     };
@@ -299,7 +301,7 @@ fn rows(files: &[(&str, &HandIn)], roster: Option<&Roster>) -> Vec<String> {
 #[test]
 fn sending_every_reason_gains_nothing() {
     let key = parse(&SET_KEY);
-    let is_impossible = |step: &quorum_board::format::BoardStep| step.level().is_some_and(|it| it.par.is_none());
+    let is_impossible = |step: &quorum_game::format::BoardStep| step.level().is_some_and(|it| it.par.is_none());
     let mut class = (0..).map(|id| student(&key, &format!("s{id}")));
     let (empty, game) = class.find(|(_, game)| game.steps.iter().any(is_impossible)).expect("a student");
     let level = game.steps.iter().find(|step| is_impossible(step)).and_then(|step| step.level()).expect("a level");

@@ -4,8 +4,9 @@ use quorum_checker::search_job::SearchResult;
 use quorum_kernel::Text;
 use quorum_lesson::author::{Answer, Choices, Goal, Predicate, Request, Work};
 use quorum_protocols::{Family, families::All};
-use quorum_scene::{Command, i18n::say};
+use quorum_scene::Command;
 use quorum_tests::Ask;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::file;

@@ -1,6 +1,6 @@
 //! The checkout's board: the databases' tables, and what a bug costs Ada.
 
-use quorum_board::table::Column;
+use quorum_game::table::Column;
 
 use super::board_parts::*;
 

@@ -1,11 +1,11 @@
 //! What the tests of the boards' pictures share.
 
-pub use quorum_board::{
+pub use quorum_game::{
     frame::Frame,
     table::{Exhibit, Mood, Shelf, Table},
 };
 pub use quorum_kernel::inspect::ItemState;
-pub use quorum_scene::i18n::say;
+pub use quorum_text::say;
 
 pub use super::games::frame_after;
 

@@ -1,6 +1,6 @@
 //! The quorum store's board shows which servers a write and a read have reached.
 
-use quorum_board::table::CellState;
+use quorum_game::table::CellState;
 
 use super::board_parts::*;
 

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use quorum_board::{
+use quorum_game::{
     Appraisal, Solution,
     frame::{Frame, Letter, Verb},
 };
 use quorum_kernel::digest;
 use quorum_lesson::{BoardRun, PreparedRun, Question};
-use quorum_scene::{Command, i18n::say};
+use quorum_scene::Command;
 use quorum_tests::Ask;
+use quorum_text::say;
 use serde_json::json;
 
 use super::{file, games::game, lesson};

@@ -1,6 +1,6 @@
 //! What the games that follow an invention say about costs, damage, clocks and sessions.
 
-use quorum_board::{Solution, format::Level};
+use quorum_game::{Solution, format::Level};
 
 use super::{
     board_parts::*,

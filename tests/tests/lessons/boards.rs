@@ -1,12 +1,12 @@
 //! What only some boards have: a clock, connections, crash points, a second world and a ring.
 
-use quorum_board::{
+use quorum_game::{
     Press, Screen,
     frame::{Frame, Verb},
     screen::Task,
     table::{CellState, Exhibit, Lease},
 };
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 use super::games::{after, open, play};
 

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, fmt::Write};
 
 use quorum_lesson::{edition_folder, task_digest};
-use quorum_play::{begin_in, play};
+use quorum_lesson_runner::{begin_in, play};
 use quorum_testing::files::check_golden;
 
 use super::{curriculum, file, lesson, text_claims::bind};

@@ -1,8 +1,10 @@
 //! In the lessons on etcd, the badges, bars and tickets agree with what the servers have.
 
 use quorum_kernel::{NodeId, inspect::Picture};
-use quorum_scene::{Command, Scene, StakeContent, i18n::say, stage_words::card_timer};
+use quorum_scene::{Command, Scene, StakeContent};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_words::stage_words::card_timer;
 
 use super::traces::open;
 

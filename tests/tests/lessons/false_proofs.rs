@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use quorum_checker::SweepJob;
 use quorum_kernel::Options;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{

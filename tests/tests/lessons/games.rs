@@ -1,6 +1,6 @@
 //! The games on the board: their form, a learner's way through them, and the check's errors.
 
-use quorum_board::{
+use quorum_game::{
     AnyBoard, Arena, Game, Opening, Playable, Press, Screen, Session, Solution, Stats, actions_of,
     format::{Blocker, Level},
     frame::Frame,
@@ -11,8 +11,8 @@ use quorum_lesson::{HandIn, StepGrade, StepWork, prose::Prose, prose::plain};
 use quorum_protocols::{
     boards, hash_ring::HashRing, paxos::Paxos, raft::Raft, redis::RedisLock, two_phase_commit::TwoPhaseCommit, zab::Zab,
 };
-use quorum_scene::i18n::{known, say};
 use quorum_sim::{History, Scenario};
+use quorum_text::{known, say};
 use serde_json::{Value, json};
 
 use super::{curriculum, file, lesson};
@@ -135,7 +135,7 @@ fn a_short_game_is_mostly_decisions_too_and_gets_harder() {
 fn equal_letters_on_a_closing_connection_can_be_dropped_in_any_order() {
     let (mut game, board) = game("unheard-order");
     let index = game.steps.iter().position(|step| step.id() == "swapped-steps").expect("the level");
-    let quorum_board::format::BoardStep::Level(level) = &mut game.steps[index] else { panic!("it's a level") };
+    let quorum_game::format::BoardStep::Level(level) = &mut game.steps[index] else { panic!("it's a level") };
     level.verbs.extend([("deliver".to_owned(), None), ("drop".to_owned(), Some(2))]);
     level.misses.clear();
     assert!(game.arena(board, index).expect("it opens").random_wins(Stats::RANDOM_GAMES) > 0);

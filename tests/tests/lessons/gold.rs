@@ -1,6 +1,6 @@
 //! The legend says that a gold cell is final. `QUORUM_LESSON` limits this test to some games.
 
-use quorum_board::{Arena, Solution, format::BoardStep, frame::Frame, table::Table};
+use quorum_game::{Arena, Solution, format::BoardStep, frame::Frame, table::Table};
 use quorum_testing::random::Random;
 
 use super::{

@@ -1,10 +1,12 @@
 //! Honest runs earn points, and no other file does.
 
 use quorum_dispatch::{check_json, check_texts, grade};
+use quorum_gradebook::{Gradebook, GradedFile};
 use quorum_lesson::{Attempt, Bundle, Glossary, HandIn, Lesson, StepGrade, StepWork, student_copy};
-use quorum_scene::{Command, Gradebook, GradedFile, LessonSource, Reply, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, LessonSource, Reply};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 use serde_json::{Value, json};
 
 use super::{

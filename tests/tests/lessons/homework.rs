@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use quorum_board::{
+use quorum_game::{
     AnyBoard, Arena, Difficulty, Game, Opening, Order, Press, Session, Solution, Stats,
     format::{BoardStep, Level},
     screen::{Advice, Saved, Task},
 };
 use quorum_lesson::{HandIn, Lesson, StepGrade, StepWork, student_copy};
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{

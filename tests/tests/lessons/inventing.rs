@@ -4,8 +4,9 @@ use std::fs;
 
 use quorum_lesson::{StepTask, prose::Prose};
 use quorum_protocols::family_of;
-use quorum_scene::{Command, FixStatus, Scene, TaskView, i18n::say};
+use quorum_scene::{Command, FixStatus, Scene, TaskView};
 use quorum_tests::Ask;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{file, folder, lesson};

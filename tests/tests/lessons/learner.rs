@@ -1,8 +1,9 @@
 //! What a learner sees during a step: the budget, notes and hints, the allowed actions, and when the step is done.
 
-use quorum_scene::{BudgetView, Command, LessonSource, LessonView, Scene, TaskView, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{BudgetView, Command, LessonSource, LessonView, Scene, TaskView};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 use serde_json::{Value, json};
 
 use super::{one_step_lesson, two_leaders, with};

@@ -3,8 +3,10 @@
 use std::collections::BTreeSet;
 
 use quorum_lesson::prose::Prose;
-use quorum_scene::{Command, LessonSource, i18n::with_names, stage_words::of_letter};
+use quorum_scene::{Command, LessonSource};
 use quorum_tests::Ask;
+use quorum_text::with_names;
+use quorum_timed_words::stage_words::of_letter;
 
 use super::{file, guided, lesson};
 

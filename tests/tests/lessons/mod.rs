@@ -64,8 +64,8 @@ use quorum_dispatch::check;
 use quorum_kernel::{Condition, LabProtocol, Text};
 use quorum_lesson::{Curriculum, Lesson, edition_folder, prose::Prose};
 use quorum_protocols::{Family, Visitor, families, family_of, raft::Raft, visit};
-use quorum_scene::i18n::{known, say};
 use quorum_sim::{History, Scenario};
+use quorum_text::{known, say};
 use serde_json::{Value, json};
 
 fn folder() -> PathBuf {

@@ -5,12 +5,10 @@ use quorum_kernel::{
     inspect::{Item, ItemState, Job, Picture, Shelf, SpanState, Voter},
 };
 use quorum_protocols::{IDS, Visitor, visit};
-use quorum_scene::{
-    Command, PuzzleOutcome, Scenario, Scene, ViewBody,
-    i18n::{known, say},
-};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, PuzzleOutcome, Scenario, Scene, ViewBody};
 use quorum_tests::Ask;
+use quorum_text::{known, say};
+use quorum_timed_engine::Engine;
 use serde_json::Value;
 
 use super::{curriculum, lesson, traces};

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use quorum_dispatch::{check, grade};
 use quorum_lesson::{HandIn, Lesson, Move, Step, StepGrade, StepTask, prose::Prose, student_copy};
-use quorum_play::{AnyProtocol, BoundLesson, BoundStep, Task, play};
+use quorum_lesson_runner::{AnyProtocol, BoundLesson, BoundStep, Task, play};
 use serde_json::{Value, json};
 
 use super::{

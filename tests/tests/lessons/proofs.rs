@@ -1,13 +1,13 @@
 //! “It can't be done” is a proof, so these tests judge the board's search from outside, by pressing its buttons.
 
-use quorum_board::{
+use quorum_game::{
     AnyBoard, Arena, Game, Solution,
     format::{BoardStep, Level, Milestone},
     frame::Verb,
 };
 use quorum_kernel::digest;
 use quorum_protocols::boards;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{curriculum, games::buttons, lesson, one_step_lesson};

@@ -3,10 +3,11 @@
 use quorum_dispatch::{check_json, grade};
 use quorum_lesson::{HandIn, StepGrade, StepSearchResult};
 use quorum_scene::{
-    Command, FixStatus, LessonSource, LessonView, PuzzleOutcome, PuzzleView, Reply, StakeContent, TaskView, i18n::say,
+    Command, FixStatus, LessonSource, LessonView, PuzzleOutcome, PuzzleView, Reply, StakeContent, TaskView,
 };
-use quorum_scene_engine::Engine;
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 use serde_json::{Value, json};
 
 const CALL: &str = "c1>n1 Call#1";

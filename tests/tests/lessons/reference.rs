@@ -4,9 +4,10 @@ use quorum_dispatch::protocols;
 use quorum_dispatch::schema::predicates;
 use quorum_kernel::{LabProtocol, Mode, Text};
 use quorum_lesson::schema::PredicateDoc;
-use quorum_play::facts;
+use quorum_lesson_runner::facts;
 use quorum_protocols::{Visitor, visit};
-use quorum_scene::{ProtocolView, SettingView, i18n::say};
+use quorum_scene::{ProtocolView, SettingView};
+use quorum_text::say;
 
 use super::{assert_current, teaching};
 

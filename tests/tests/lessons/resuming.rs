@@ -1,6 +1,6 @@
 //! Work is never dropped: after any press, a reload and a look at another step both lead back to the same screen.
 
-use quorum_board::{
+use quorum_game::{
     AnyBoard, Difficulty, Game, Opening, Order, Press, Screen, Session,
     format::BoardStep,
     screen::{Advice, Saved, Stage, Task},

@@ -2,16 +2,14 @@
 
 use std::fmt::Write as _;
 
-use quorum_board::{
+use quorum_diagrams::{Held, Holdings, Moment, Sequence, formal_name};
+use quorum_game::{
     Difficulty, Order, Solution,
     frame::{Place, Verb},
     trace::{Cost, Trace, TraceStep},
 };
 use quorum_lesson::{Lesson, Mistakes, Revision, Summary, portions, prose::Prose, student_copy};
-use quorum_scene::{
-    Held, Holdings, Moment, Sequence, formal_name,
-    i18n::{say, with_names},
-};
+use quorum_text::{say, with_names};
 use serde_json::{Value, json};
 
 use super::{

@@ -1,10 +1,12 @@
 //! The rule sheet beside a run: which rules light up, the lines that they lead to, and when it names a bug.
 
+use quorum_excerpts::flags::flags_off;
 use quorum_kernel::{Choice, LabProtocol};
 use quorum_protocols::{IDS, Visitor, family_of, raft::Raft, two_phase_commit::TwoPhaseCommit, visit};
-use quorum_scene::{Command, RuleSheet, RuleView, Scenario, SourceLine, flags::flags_off, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, RuleSheet, RuleView, Scenario, SourceLine};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 use super::{pictures::win, traces::open};
 

@@ -1,7 +1,7 @@
 //! Structural mistakes in a lesson are found before anything runs. Each error says where it is and how to fix it.
 
 use quorum_lesson::Lesson;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{check_error, two_leaders, with};

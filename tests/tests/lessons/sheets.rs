@@ -1,6 +1,6 @@
 //! A final sheet is a whole protocol. `QUORUM_LESSON` limits these tests to some games.
 
-use quorum_board::{AnyBoard, Game};
+use quorum_game::{AnyBoard, Game};
 use quorum_kernel::joined_ids;
 
 use super::{

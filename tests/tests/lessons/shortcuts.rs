@@ -2,7 +2,7 @@
 
 use quorum_dispatch::check;
 use quorum_lesson::Lesson;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{file, find_step};

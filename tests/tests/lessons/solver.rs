@@ -2,7 +2,7 @@
 
 use quorum_dispatch::{check_json, solve};
 use quorum_lesson::PuzzleReport;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::puzzles::shop;

@@ -1,8 +1,9 @@
 //! In the lessons on storage and search systems, a stake neither shows a goal too early nor contradicts the cards.
 
 use quorum_kernel::inspect::Icon;
-use quorum_scene::{Command, PuzzleOutcome, Scene, StakeContent, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, PuzzleOutcome, Scene, StakeContent};
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 use super::{
     file,

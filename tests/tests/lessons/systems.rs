@@ -6,11 +6,9 @@ use quorum_dispatch::protocols;
 use quorum_kernel::{FaultModel, LabProtocol, LastingFault, Mode, Text};
 use quorum_lesson::{Glossary, Summary, prose::Prose};
 use quorum_protocols::{Visitor, visit};
-use quorum_scene::{
-    ProtocolView,
-    i18n::{Catalog, Direction, say, set_language},
-};
+use quorum_scene::ProtocolView;
 use quorum_sim::ProtocolInfo;
+use quorum_text::{Catalog, Direction, say, set_language};
 
 use super::{assert_current, curriculum, file, folder, lesson, offered, teaching};
 

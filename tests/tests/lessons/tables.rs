@@ -1,11 +1,11 @@
 //! Rules that learners write as tables: the gremlin's verdicts, the blame, the finale and the check's errors.
 
-use quorum_board::{
+use quorum_game::{
     Press, Screen, Session,
     screen::{Saved, Stage, Task, Verdict, Writing},
 };
-use quorum_scene::i18n::say;
 use quorum_testing::random::Random;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{
@@ -74,7 +74,7 @@ fn a_learner_breaks_their_own_rule_blames_its_case_and_corrects_it() {
     while screen.saved.writing.stage == Stage::Breaking {
         session.press(Press::Hint);
         let advice = after(&mut session, Press::Hint).advice().cloned();
-        let Some(quorum_board::screen::Advice::Winnable { next: Some(label), .. }) = advice else { panic!() };
+        let Some(quorum_game::screen::Advice::Winnable { next: Some(label), .. }) = advice else { panic!() };
         screen = after(&mut session, Press::Move(label));
     }
     assert!(screen.frames.last().is_some_and(|frame| frame.table.alarm.is_some()));

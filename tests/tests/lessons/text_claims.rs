@@ -3,7 +3,7 @@
 use std::fs;
 
 use quorum_lesson::{Cluster, Lesson};
-use quorum_play::{BoundLesson, play};
+use quorum_lesson_runner::{BoundLesson, play};
 use serde::Deserialize;
 use serde_json::{Value, json};
 

@@ -1,8 +1,9 @@
 //! What a puzzle keeps on the stage, how it names the learner's moves, and when its time runs.
 
-use quorum_scene::{Command, LessonSource, PuzzleView, Scene, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, LessonSource, PuzzleView, Scene};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 use super::{file, find_step, lesson, pictures::win};
 use crate::act_on as act;

@@ -1,10 +1,11 @@
 //! Steps in which the learner is a node: their answers, the runs that follow, and their grades.
 
 use quorum_lesson::{HandIn, Lesson, StepGrade, StepTask, StepWork, Turn, TurnAnswer};
-use quorum_play::{BoundLesson, grade};
-use quorum_scene::{Command, LessonSource, Scene, TaskView, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_lesson_runner::{BoundLesson, grade};
+use quorum_scene::{Command, LessonSource, Scene, TaskView};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 use serde_json::{Value, json};
 
 use super::{check_error, curriculum, file, lesson, text_claims::bind, with};
@@ -102,7 +103,7 @@ fn only_the_students_own_right_answer_earns_the_point() {
     let named = |name: &str| HandIn { name: name.to_owned(), ..HandIn::new("one") };
     let own = lesson.clone().with_seed(named("Ada").seed_in(&lesson));
     let BoundLesson { protocol, steps, .. } = bind(own).expect("it's valid");
-    let turn = quorum_play::turn_of(&protocol, &steps[0]).expect("it has one");
+    let turn = quorum_lesson_runner::turn_of(&protocol, &steps[0]).expect("it has one");
     let graded = |name: &str, answer: &TurnAnswer| {
         let mut hand_in = named(name);
         hand_in.add("t", StepWork { first_answer: Some(answer.id.clone()), right: Some(true), ..StepWork::default() });

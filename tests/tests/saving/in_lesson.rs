@@ -1,8 +1,9 @@
 //! Saving a run in a lesson and reopening it there.
 
-use quorum_scene::{Command, LessonSource, Scene, TaskView, i18n::say, recorded_lesson};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, LessonSource, Scene, TaskView, recorded_lesson};
 use quorum_tests::Ask;
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 use super::{act, reopen};
 

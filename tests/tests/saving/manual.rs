@@ -1,8 +1,9 @@
 //! Manual mode: which actions are listed, and what happens when you choose one.
 
 use quorum_protocols::raft::Raft;
-use quorum_scene::{Availability, Command, Scenario, Scene, i18n::say};
+use quorum_scene::{Availability, Command, Scenario, Scene};
 use quorum_tests::Ask;
+use quorum_text::say;
 
 use super::{act, open};
 

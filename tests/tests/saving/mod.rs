@@ -7,9 +7,9 @@ mod opened;
 use proptest::prelude::*;
 use quorum_protocols::raft::Raft;
 use quorum_scene::{Availability, Command, Scenario, Scene};
-use quorum_scene_engine::Engine;
 use quorum_sim::link::{pack, unpack};
 use quorum_tests::Ask;
+use quorum_timed_engine::Engine;
 
 use crate::act;
 

@@ -1,7 +1,8 @@
 //! Opening all kinds of recordings: old formats, other engine versions, untimed runs and damaged files.
 
-use quorum_scene::{Command, i18n::say};
+use quorum_scene::Command;
 use quorum_tests::Ask;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{act, open, reopen};

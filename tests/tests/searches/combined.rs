@@ -5,7 +5,7 @@ use quorum_checker::{
     search_job::{SearchJob, SearchResult},
 };
 use quorum_protocols::jobs;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 use super::{MAIN_SYSTEMS, declared, finish};
 

@@ -3,8 +3,8 @@
 use quorum_kernel::Fault;
 use quorum_lesson::author::{Argument, Predicate};
 use quorum_protocols::{IDS, jobs};
-use quorum_scene::i18n::say;
 use quorum_sim::{EVENTS_MAX, History};
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::{MAIN_SYSTEMS, declared};

@@ -1,8 +1,8 @@
 //! Tests the causes of events in runs where they are known.
 
 use quorum_protocols::raft::Raft;
-use quorum_scene::i18n::say;
 use quorum_sim::{Causes, History, Reason::*};
+use quorum_text::say;
 
 use super::{cause, direct, find, forgotten_vote, label, raft, run};
 use crate::{perform, perform_all, run_for, run_to};

@@ -8,9 +8,9 @@ use std::{
 
 use anyhow::{Context, Result, ensure};
 use quorum_kernel::{Program, Text};
+use quorum_lab_processes::{Grader, PROGRAM_TIME, too_slow};
 use quorum_lesson::{GRADING_MS_MAX, Grade, Lesson, assignment::Order};
-use quorum_play::AnyProtocol;
-use quorum_programs::{Grader, PROGRAM_TIME, too_slow};
+use quorum_lesson_runner::AnyProtocol;
 use quorum_protocols::{IDS, jobs};
 
 /// After its deadline, a program is stopped, and its finished steps count. This is how long that can take.

@@ -3,12 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow, bail};
+use quorum_gradebook::{rules_condition, step_title, step_worth};
 use quorum_lesson::{
     Bundle, Lesson,
     assignment::{self, Order},
     prose::Prose,
 };
-use quorum_scene::{i18n::say, rules_condition, step_title, step_worth};
+use quorum_text::say;
 
 use crate::{Outcome, any_protocol, lesson_source::LessonSource, output, progress, site};
 

@@ -2,8 +2,8 @@
 
 use anyhow::{Context, Result, anyhow};
 use quorum_lesson::{BoardRun, Lesson};
-use quorum_scene::i18n::say;
 use quorum_sim::Recording;
+use quorum_text::say;
 
 use crate::lesson_source::LessonSource;
 

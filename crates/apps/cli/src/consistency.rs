@@ -5,9 +5,9 @@ use quorum_checker::{
     consistency::{CALLS_MAX, Judgment, Model},
     linear::{Part, PartVerdict, Verdict, verdict},
 };
-use quorum_files::history::HistoryFile;
+use quorum_history_import::HistoryFile;
 use quorum_kernel::Text;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use crate::{

@@ -14,8 +14,8 @@ use quorum_checker::{
 use quorum_dispatch::{begin, declared};
 use quorum_kernel::{Bounds, Budget, Fault, Method, Timing};
 use quorum_protocols::jobs;
-use quorum_scene::i18n::say;
 use quorum_sim::Recording;
+use quorum_text::say;
 
 use crate::{Outcome, progress, replay, scenario::parse_setting};
 

@@ -12,14 +12,15 @@ use std::{
 };
 
 use anyhow::{Context, Result, anyhow, bail};
-use quorum_files::{hand_ins::HandInFile, roster::ROSTER_BYTES_MAX};
-use quorum_kernel::Text;
-use quorum_lesson::{HandIn, Lesson, assignment::check_key, prose::Prose};
-use quorum_programs::{Grader, PROGRAM_TIME};
-use quorum_scene::{
-    Gradebook, GradedFile, Import, Roster, Student, absent_students, edition_of, editions_of, i18n::say,
-    most_common_lesson, refuse_classmates_files, with_titles,
+use quorum_class_import::{hand_ins::HandInFile, roster::ROSTER_BYTES_MAX};
+use quorum_gradebook::{
+    Gradebook, GradedFile, Import, Roster, Student, absent_students, edition_of, editions_of, most_common_lesson,
+    refuse_classmates_files, with_titles,
 };
+use quorum_kernel::Text;
+use quorum_lab_processes::{Grader, PROGRAM_TIME};
+use quorum_lesson::{HandIn, Lesson, assignment::check_key, prose::Prose};
+use quorum_text::say;
 
 use crate::{
     Outcome,
@@ -254,7 +255,7 @@ fn print_remarks(file: &str, import: &Import) {
 
 fn read_roster(file: &Path) -> Result<Roster> {
     let bytes = sources::bytes(file, ROSTER_BYTES_MAX)?;
-    quorum_files::roster::read(&bytes).map_err(|why| anyhow!("{}: {}", file.display(), say(&why)))
+    quorum_class_import::roster::read(&bytes).map_err(|why| anyhow!("{}: {}", file.display(), say(&why)))
 }
 
 fn find_lesson(hand_ins: &[HandInFile]) -> Result<LessonSource> {

@@ -8,15 +8,16 @@ use std::{
 };
 
 use anyhow::{Context, Result, anyhow, ensure};
-use quorum_files::hand_ins::HandInFile;
+use quorum_class_import::hand_ins::HandInFile;
+use quorum_gradebook::{is_other_script, is_same_person};
 use quorum_javascript::External;
 use quorum_kernel::{Arg, Text};
+use quorum_lab_processes::{Files, source_files};
 use quorum_lesson::{
     Grade, HandIn, Lesson, StepWork, assignment::check_key, edition_file, grader_copy, plain_id,
     prose::without_comments,
 };
-use quorum_programs::{Files, source_files};
-use quorum_scene::{i18n::say, is_other_script, is_same_person};
+use quorum_text::say;
 use serde::Deserialize;
 use serde_json::Value;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};

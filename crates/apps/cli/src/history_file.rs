@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, anyhow};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorum_checker::linear::Part;
-use quorum_files::history::{BYTES_MAX, HistoryFile, Machine};
+use quorum_history_import::{BYTES_MAX, HistoryFile, Machine};
 use quorum_kernel::Text;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::Value;
 
 use crate::{Outcome, progress::during, sources};

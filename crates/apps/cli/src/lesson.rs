@@ -8,13 +8,13 @@ use std::{
 };
 
 use anyhow::{Result, anyhow, bail, ensure};
-use quorum_board::{LevelStats, Stats};
 use quorum_dispatch::english;
+use quorum_game::{LevelStats, Stats};
 use quorum_kernel::Text;
 use quorum_lesson::{
     Bundle, Curriculum, Glossary, Lesson, LessonFault, PuzzleReport, Requires, edition_file, is_id, student_copy,
 };
-use quorum_scene::i18n::{entries, say};
+use quorum_text::{entries, say};
 use serde_json::json;
 
 use crate::{Outcome, lesson_source::LessonSource, output, progress, puzzle_reports, sources};
@@ -167,7 +167,7 @@ pub fn stats(path: &Path, as_json: bool) -> Result<Outcome> {
         return Err(fault(first));
     }
     let stats = if lesson.runs_programs() {
-        quorum_play::stats_of_steps(&lesson)
+        quorum_lesson_runner::stats_of_steps(&lesson)
     } else {
         progress::during("Playing random games", || jobs.stats(&lesson)).map_err(fault)?
     };

@@ -2,10 +2,12 @@
 
 use anyhow::Result;
 use quorum_checker::linear::{MachineCall, OrderConflict, Part, PartVerdict, Verdict, verdict};
-use quorum_files::history::{self, HistoryFile};
-use quorum_kernel::operation::{AnswerValue, KeyValueCall, KeyValueVerb, Meaning};
-use quorum_kernel::shorten;
-use quorum_scene::i18n::say;
+use quorum_history_import::HistoryFile;
+use quorum_kernel::{
+    operation::{AnswerValue, KeyValueCall, KeyValueVerb, Meaning},
+    shorten,
+};
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use crate::{
@@ -161,7 +163,7 @@ fn request(meaning: &Meaning) -> String {
         Meaning::KeyValue(KeyValueCall { verb: KeyValueVerb::Cas { old, new }, .. }, _) => {
             format!("write {} if it is {}", quoted(new), quoted(old))
         }
-        _ => history::request(meaning, quoted),
+        _ => quorum_history_import::request(meaning, quoted),
     }
 }
 

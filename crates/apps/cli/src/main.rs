@@ -46,8 +46,8 @@ use clap::error::{ContextKind, ContextValue};
 use clap::{Parser, Subcommand};
 use quorum_kernel::BadChoice;
 use quorum_lesson::LessonFault;
-use quorum_scene::i18n::say;
 use quorum_sim::{ActionError, BadScenario, NotALabel};
+use quorum_text::say;
 
 /// Several threads read a history's events, and one frees them. The system's allocator is slow at that.
 #[global_allocator]

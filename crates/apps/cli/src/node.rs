@@ -9,10 +9,10 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use indicatif::ProgressBar;
 use quorum_javascript::{Assignment, External, Failure, Judge, Recap, TestReport, TestStatus};
 use quorum_kernel::{Contract, Text};
+use quorum_lab_processes::{Language, PROGRAM_TIME, check_library};
 use quorum_lesson::{GRADING_MS_MAX, Lesson};
-use quorum_programs::{Language, PROGRAM_TIME, check_library};
-use quorum_scene::i18n::say;
 use quorum_sim::RECORDING_BYTES_MAX;
+use quorum_text::say;
 
 use crate::{
     Outcome,

@@ -3,8 +3,8 @@
 use anyhow::Result;
 use quorum_kernel::Text;
 use quorum_protocols::{IDS, jobs};
-use quorum_scene::i18n::say;
 use quorum_sim::ProtocolInfo;
+use quorum_text::say;
 use serde::Serialize;
 
 use crate::Outcome;

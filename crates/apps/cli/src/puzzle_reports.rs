@@ -1,7 +1,7 @@
 //! Prints what the solver has found, for `quorum lesson check`.
 
 use quorum_lesson::PuzzleReport;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 /// Prints the warnings about a lesson's puzzles. In detail, each puzzle's figures and ways to win come first.
 pub fn print(puzzles: &[PuzzleReport], in_detail: bool) {

@@ -4,11 +4,11 @@ use std::path::Path;
 
 use anyhow::{Result, anyhow, bail};
 use quorum_lesson::{BoardRun, is_id};
-use quorum_scene::i18n::say;
 use quorum_sim::{
     Recording, Replay,
     link::{ADDRESS_SAFE, linked, pack, route, unpack},
 };
+use quorum_text::say;
 
 use crate::{
     Outcome, any_protocol, board_run,

@@ -1,8 +1,8 @@
 //! Reports on runs, as text and as JSON.
 
 use quorum_kernel::{Mode, NodeId, Verdict, hex, inspect};
-use quorum_scene::i18n::say;
 use quorum_sim::{Event, History, Origin, ProtocolInfo, REQUESTS_ANSWERED, Run};
+use quorum_text::say;
 use serde::Serialize;
 
 use crate::contents::{Contents, contents, delivered};

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use quorum_kernel::{Contract, Program};
+use quorum_lab_processes::Language;
 use quorum_lesson::{BoardRun, Lesson};
-use quorum_programs::Language;
 use quorum_protocols::IDS;
 use quorum_sim::{ActionError, EVENTS_MAX, History, Recording, Scenario, saved::strict_json};
 use serde_json::Value;

@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 
 use anyhow::{Context, Result, anyhow};
-use quorum_files::history::{BYTES_MAX, has_commits, judge_transactions, read_transactions};
+use quorum_history_import::{BYTES_MAX, has_commits, judge_transactions, read_transactions};
 use quorum_isolation::{Anomaly, BadRead, Dependency, Edge, History, Kind, Level, Verdict};
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use crate::{Outcome, history_file::nothing_to_check, progress::during, sources};

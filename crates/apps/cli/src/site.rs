@@ -10,9 +10,9 @@ use std::{
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use quorum_http::{MISSING_PAGE, Request, Response, Server};
+use quorum_lab_processes::Live;
 use quorum_lesson::Lesson;
-use quorum_programs::Live;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 use crate::{Outcome, any_protocol, node::project::launch, sources};
 use files::Site;

@@ -9,7 +9,7 @@ use std::{
 use anyhow::{Context, Result, anyhow, bail};
 use quorum_kernel::Text;
 use quorum_lesson::{Bundle, assignment::sealed_payload, misnamed};
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 /// The maximum size of a text file, in bytes.
 const BYTES_MAX: usize = 16 * 1024 * 1024;
@@ -45,7 +45,7 @@ pub fn bytes(path: &Path, max: usize) -> Result<Vec<u8>> {
 
 /// Reads a text file in any common encoding.
 pub fn text(path: &Path) -> Result<String> {
-    quorum_files::decode(&bytes(path, BYTES_MAX)?)
+    quorum_encoding::decode(&bytes(path, BYTES_MAX)?)
         .map(String::from)
         .map_err(|why| anyhow!("{}: {}", path.display(), say(&why)))
 }

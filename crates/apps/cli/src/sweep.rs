@@ -4,8 +4,8 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 use quorum_checker::{SweepJob, SweepReport};
-use quorum_scene::i18n::say;
 use quorum_sim::Coverage;
+use quorum_text::say;
 
 use crate::{Outcome, any_protocol, progress};
 

@@ -7,7 +7,7 @@ use std::{
 
 use quorum_javascript::{External, Judge, Report};
 use quorum_kernel::Text;
-use quorum_programs::{Fault, Launch, Progress};
+use quorum_lab_processes::{Fault, Launch, Progress};
 
 /// How many reports the thread can be ahead.
 const REPORTS_MAX: usize = 64;
@@ -37,8 +37,9 @@ impl TimedJudge {
         prepare: impl Fn() -> Result<Judge, Text> + Send + Sync + 'static,
     ) -> Result<Self, Text> {
         let (sender, reports) = mpsc::sync_channel(REPORTS_MAX);
-        quorum_programs::spawn(move || {
-            let last = quorum_programs::judge(prepare, program, threads, |progress| sender.send(Ok(progress)).is_ok());
+        quorum_lab_processes::spawn(move || {
+            let last =
+                quorum_lab_processes::judge(prepare, program, threads, |progress| sender.send(Ok(progress)).is_ok());
             sender.send(last).is_ok()
         });
         let progress = reports.recv().expect("the judge sends a first report").map_err(|fault| fault.why)?;

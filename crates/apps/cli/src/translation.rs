@@ -7,7 +7,7 @@ use std::{
 
 use anyhow::Result;
 use quorum_dispatch::english;
-use quorum_scene::i18n::{Entry, entries, languages, say};
+use quorum_text::{Entry, entries, languages, say};
 
 use crate::{Outcome, sources};
 

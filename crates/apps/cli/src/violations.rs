@@ -1,7 +1,7 @@
 //! The safety properties that a new run has broken. Its last state isn't enough, because two holders of a lock can leave again.
 
-use quorum_scene::i18n::say;
 use quorum_sim::{History, Run};
+use quorum_text::say;
 use serde::Serialize;
 
 use crate::progress::during;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use anyhow::{Result, anyhow, bail};
 use quorum_kernel::Text;
-use quorum_scene::i18n::say;
 use quorum_sim::{Causes, History, Moment, Origin, RecordedAction, Recording, Replay, Side};
+use quorum_text::say;
 
 use crate::{
     Outcome,

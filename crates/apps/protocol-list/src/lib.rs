@@ -2,7 +2,7 @@
 //! `protocols.json`, so changing a protocol's code doesn't rebuild the page.
 
 use quorum_kernel::Program;
-use quorum_scene::{FamilyListing, Listing, ProtocolView, i18n};
+use quorum_scene::{FamilyListing, Listing, ProtocolView};
 
 // `FAMILIES` has each protocol's family, in the order of `ALL_IDS`.
 include!(concat!(env!("OUT_DIR"), "/list.rs"));
@@ -19,7 +19,7 @@ thread_local! {
 
 fn read(json: &'static str) -> Vec<Listing> {
     let FamilyListing { protocols, english } = serde_json::from_str(json).expect("the family's tests wrote it");
-    i18n::extend(&english.join("\n"));
+    quorum_text::extend(&english.join("\n"));
     protocols
 }
 
@@ -60,7 +60,7 @@ mod tests {
         for id in IDS {
             assert!(family_of(id).is_some());
             let listing = listing(id).expect("it's listed");
-            let is_right = |text| i18n::known(text).is_some() != listing.view.tries.contains(text);
+            let is_right = |text| quorum_text::known(text).is_some() != listing.view.tries.contains(text);
             assert!(listing.texts().all(is_right), "{id}");
         }
         assert_eq!((family_of("redlock"), family_of("node"), family_of("rumor")), (Some("locks"), Some("node"), None));

@@ -6,10 +6,8 @@ use anyhow::{Context, Result, anyhow, ensure};
 use quorum_lesson::{
     Bundle, Curriculum, Glossary, Lesson, Summary, edition_folder, is_id, prose::Prose, summaries_file,
 };
-use quorum_scene::{
-    i18n::{ENGLISH, say},
-    read_lesson,
-};
+use quorum_scene::read_lesson;
+use quorum_text::{ENGLISH, say};
 
 const INDEX: &str = "lessons/index.json";
 const TRANSLATIONS: &str = "www/locales";

@@ -1,9 +1,10 @@
 //! The start page.
 
 use maud::{Html, html};
+use quorum_kernel::Text;
 use quorum_lesson::{Summary, Track, Unit, UnitMap, portions, prose::plain};
 use quorum_protocol_list::board_of;
-use quorum_scene::{Text, i18n::known};
+use quorum_text::known;
 
 use crate::{
     course::{Course, LessonText},

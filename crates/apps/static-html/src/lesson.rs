@@ -8,7 +8,7 @@ use quorum_lesson::{
     student_copy,
 };
 use quorum_protocol_list::program_of;
-use quorum_scene::i18n::with_names;
+use quorum_text::with_names;
 
 use crate::{
     course::{LessonText, read},

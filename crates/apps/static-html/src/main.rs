@@ -7,7 +7,7 @@
 /// Returns a message in English: `t!("tab-title", title = name)`.
 macro_rules! t {
     ($id:literal $(, $name:ident = $value:expr)*) => {
-        quorum_scene::i18n::say(&quorum_scene::Text::new($id)$(.with(stringify!($name), $value))*)
+        quorum_text::say(&quorum_kernel::Text::new($id)$(.with(stringify!($name), $value))*)
     };
 }
 
@@ -23,7 +23,7 @@ mod short_translations;
 
 fn main() -> anyhow::Result<()> {
     // The files can be newer than this program, and it has no protocol's text of its own.
-    quorum_scene::i18n::extend(&quorum_families::english(".".as_ref())?);
+    quorum_text::extend(&quorum_families::english(".".as_ref())?);
     let course = course::Course::read()?;
     if std::env::args().nth(1).as_deref() == Some("chapters") {
         println!("{}", serde_json::to_string(&chapters::pages(&course)?)?);

@@ -2,7 +2,7 @@
 
 use maud::{Html, html};
 use quorum_lesson::prose::{Block, Inline};
-use quorum_scene::i18n::name;
+use quorum_text::name;
 
 pub fn blocks(content: &[Block]) -> Html {
     html! {

@@ -7,7 +7,7 @@ use std::{
 
 use anyhow::Result;
 use quorum_protocol_list::{IDS, board_of, family_of};
-use quorum_scene::i18n::{FIRST_ENGLISH, SHORT_TRANSLATION, TIMED_ENGLISH};
+use quorum_text::{FIRST_ENGLISH, SHORT_TRANSLATION, TIMED_ENGLISH};
 
 use crate::course::{read, translations};
 

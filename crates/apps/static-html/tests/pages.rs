@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, process::Command};
 use serde_json::Value;
 
 fn run(arguments: &[&str]) -> Vec<u8> {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum-pages"));
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum-static-html"));
     let output = command.args(arguments).current_dir("../../..").output().expect("it runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     assert!(!String::from_utf8_lossy(&output.stdout).contains('⟦'), "a message or an argument is missing");

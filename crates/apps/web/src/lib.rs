@@ -4,7 +4,7 @@
 /// Returns a message in the reader's language: `t!("tab-title", title = name)`.
 macro_rules! t {
     ($id:literal $(, $name:ident = $value:expr)* $(,)?) => {
-        quorum_scene::i18n::say(&quorum_kernel::Text::new($id)$(.with(stringify!($name), $value))*)
+        quorum_text::say(&quorum_kernel::Text::new($id)$(.with(stringify!($name), $value))*)
     };
 }
 
@@ -23,7 +23,7 @@ pub fn start() {
     platform::keep_focus();
     if platform::site::shows_static_text() {
         // The reader already has the text, and may be scrolling it. Two short tasks disturb that less than a long one.
-        quorum_scene::i18n::set_language(None);
+        quorum_text::set_language(None);
         gloo::timers::callback::Timeout::new(0, render).forget();
     } else {
         render();

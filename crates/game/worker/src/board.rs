@@ -2,7 +2,7 @@
 //!
 //! It answers each [`Request`] with a [`Reply`], both in postcard. Its first message is [`Reply::Ready`].
 
-use quorum_board::{AnyBoard, Fault, Playable, Reply, Request, Session};
+use quorum_game::{AnyBoard, Fault, Playable, Reply, Request, Session};
 use quorum_kernel::Text;
 
 use crate::{Message, on_message, send_bytes};

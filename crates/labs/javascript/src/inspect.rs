@@ -32,7 +32,7 @@ impl LabProtocol for JavaScript {
     const ID: &'static str = Program::PROTOCOL;
     const RUNS_PROGRAMS: bool = true;
     const CLIENTS: RangeInclusive<u8> = 1..=CLIENTS_MAX;
-    /// The page gets the text from `quorum_scene::i18n::FOR_PROGRAMS`.
+    /// Outside of the page, `quorum_dispatch::FOR_PROGRAMS` has the text.
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
     /// The search depends on the contract, see `judge/attack.rs`.
     const SEARCH: SearchPlan = SearchPlan { clients: 1, ..SearchPlan::NEW };

@@ -7,7 +7,7 @@ mod repair;
 use quorum_checker::search_job;
 use quorum_kernel::{Budget, Contract, Text, digest, text};
 use quorum_lesson::{Grade, HandIn, Lesson, LessonFault, Step, StepGrade, StepTask, WrongSolution, assignment::Order};
-use quorum_play::AnyProtocol;
+use quorum_lesson_runner::AnyProtocol;
 
 use crate::{Assignment, External, JavaScript, Judge, judge::BUILT_IN_KEYS};
 use partial_credit::{PartialCredit, explain, test_ids};
@@ -57,7 +57,7 @@ fn lists_tests(task: &StepTask) -> bool {
 /// pass, and each wrong solution or planted bug has to fail the test that it names. Returns everything that's wrong.
 pub fn check_json(json: &str) -> Vec<Text> {
     let faults = Lesson::parse_outline(json).and_then(|lesson| {
-        let mut faults = quorum_play::check(
+        let mut faults = quorum_lesson_runner::check(
             &AnyProtocol::of::<JavaScript>(),
             search_job::begin_breadth_first::<JavaScript>,
             &lesson,
@@ -176,8 +176,8 @@ pub fn grade_with(
     run: impl Fn(External, &dyn Fn(&str) -> Result<StepGrade, Text>) -> Result<StepGrade, Text>,
 ) -> Result<Grade, Text> {
     let (lesson, hand_in) = HandIn::parse_for(lesson, hand_in)?;
-    let mut grade =
-        quorum_play::grade(&AnyProtocol::of::<JavaScript>(), &lesson, &hand_in).map_err(LessonFault::into_problem)?;
+    let mut grade = quorum_lesson_runner::grade(&AnyProtocol::of::<JavaScript>(), &lesson, &hand_in)
+        .map_err(LessonFault::into_problem)?;
     for (index, (step, result)) in lesson.steps.iter().zip(&mut grade.steps).enumerate() {
         let Some(mut assignment) = assignment(&lesson, index) else { continue };
         *result = StepGrade::Missing;

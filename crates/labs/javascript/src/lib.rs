@@ -22,7 +22,7 @@ mod word;
 use std::{collections::BTreeMap, sync::Arc};
 
 use quorum_kernel::{Contract, Effects, Family, Input, Kind, Members, NodeId, Protocol, Text, Visitor};
-use quorum_play::AnyProtocol;
+use quorum_lesson_runner::AnyProtocol;
 use serde::Serialize;
 
 pub use client::{Answer, Client, Request};

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 use quorum_javascript::{Assignment, Failure, Judge};
 use quorum_kernel::Contract;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 /// Tests a register with two servers.
 fn failure(code: &str) -> Option<Failure> {

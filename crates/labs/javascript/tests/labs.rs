@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, fs, path::Path};
 use quorum_javascript::{Assignment, External, Judge, Report, assignment, check_changes, check_json, grade};
 use quorum_kernel::Contract;
 use quorum_lesson::{Bundle, HandIn, Lesson, Repair, StepGrade, StepTask, StepWork, prose::Prose, student_copy};
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 const LABS: [&str; 6] = ["lab-at-most-once", "lab-checkout", "lab-lock", "lab-map-reduce", "lab-paxos", "lab-raft"];
 

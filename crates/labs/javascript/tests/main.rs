@@ -6,6 +6,4 @@ mod ordinary;
 mod solutions;
 mod stage;
 
-inventory::submit!(quorum_scene::i18n::LinkedEnglish(
-    <quorum_javascript::JavaScript as quorum_kernel::Family>::english
-));
+inventory::submit!(quorum_text::LinkedEnglish(<quorum_javascript::JavaScript as quorum_kernel::Family>::english));

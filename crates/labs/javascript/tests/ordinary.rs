@@ -2,7 +2,7 @@
 
 use quorum_javascript::{Assignment, Judge};
 use quorum_kernel::Contract;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 /// A correct key-value server. `top` comes before the class, `members` are in it, and `statement` runs for each request.
 fn server(top: &str, members: &str, statement: &str) -> String {

@@ -2,9 +2,10 @@
 
 use quorum_javascript::JavaScript;
 use quorum_kernel::{Choice, Contract, Effect, LabProtocol, NodeId, Program, Protocol, TraceEvent};
-use quorum_scene::{Command, LessonSource, Scene, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, LessonSource, Scene};
 use quorum_sim::{History, Scenario};
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 fn code(handler: &str) -> String {
     format!(

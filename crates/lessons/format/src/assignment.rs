@@ -1,6 +1,6 @@
 //! An assignment is two files that are made from a lesson: the instructor's key, and the file for students.
 //!
-//! Both are lessons with an [`Assignment`](crate::Assignment). `quorum-play` generates their positions.
+//! Both are lessons with an [`Assignment`](crate::Assignment). `quorum-lesson-runner` generates their positions.
 
 mod key;
 mod practice;

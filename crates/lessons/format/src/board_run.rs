@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_board::{
+use quorum_game::{
     Game, MOVES_MAX, Script,
     format::{Blocker, Level, LevelCluster, Verbs},
 };

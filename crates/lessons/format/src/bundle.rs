@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_board::format::Level;
+use quorum_game::format::Level;
 use quorum_kernel::Text;
 use quorum_sim::saved::strict_json;
 use serde_json::{Value, json};

@@ -20,7 +20,7 @@ mod variation;
 
 use std::{collections::BTreeMap, fmt};
 
-use quorum_board::format::{BoardStep, Sheet};
+use quorum_game::format::{BoardStep, Sheet};
 use quorum_kernel::{Members, Program, Text};
 use quorum_sim::{Scenario, as_json, json_words};
 use serde::{Deserialize, Serialize};

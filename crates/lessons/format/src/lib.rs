@@ -1,4 +1,4 @@
-//! Lessons as data: their files, their text, hand-ins, grades and progress. `quorum-play` plays them.
+//! Lessons as data: their files, their text, hand-ins, grades and progress. `quorum-lesson-runner` plays them.
 
 pub mod assignment;
 pub mod author;

@@ -2,9 +2,9 @@
 
 use core::ops::Deref;
 
-use quorum_board::AnyBoard;
 use quorum_checker::{CompiledProtocol, Searcher};
-use quorum_play::{AnyProtocol, BeginSearch};
+use quorum_game::AnyBoard;
+use quorum_lesson_runner::{AnyProtocol, BeginSearch};
 
 /// The work that can be done with some protocols. Collect several families' jobs to get all of their protocols.
 pub struct Jobs {

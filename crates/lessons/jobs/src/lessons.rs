@@ -25,12 +25,14 @@ impl Jobs {
             }
         }
         let Some(entry) = self.entry(&lesson.scenario.protocol) else { return Vec::new() };
-        quorum_play::check(&entry.protocol, entry.begin, lesson).unwrap_or_else(|fault| vec![fault])
+        quorum_lesson_runner::check(&entry.protocol, entry.begin, lesson).unwrap_or_else(|fault| vec![fault])
     }
 
     /// Solves the puzzles of a `lesson.json` that passes the check.
     pub fn solve(&self, json: &str) -> Vec<PuzzleReport> {
-        let solve = |lesson: Lesson| Some(quorum_play::solve(self.protocol(&lesson.scenario.protocol)?, &lesson, json));
+        let solve = |lesson: Lesson| {
+            Some(quorum_lesson_runner::solve(self.protocol(&lesson.scenario.protocol)?, &lesson, json))
+        };
         Lesson::parse_outline(json).ok().and_then(solve).unwrap_or_default()
     }
 
@@ -38,8 +40,8 @@ impl Jobs {
     ///
     /// # Errors
     /// If it can't be played.
-    pub fn stats(&self, lesson: &Lesson) -> Result<quorum_board::Stats, LessonFault> {
-        quorum_play::stats(&self.entry_of(lesson)?.protocol, lesson)
+    pub fn stats(&self, lesson: &Lesson) -> Result<quorum_game::Stats, LessonFault> {
+        quorum_lesson_runner::stats(&self.entry_of(lesson)?.protocol, lesson)
     }
 
     /// Makes an assignment, and returns its key.
@@ -49,7 +51,7 @@ impl Jobs {
     pub fn assign(&self, order: &Order) -> Result<String, Text> {
         let making = order.begin()?;
         let entry = self.entry_of(&making.lesson).map_err(LessonFault::into_problem)?;
-        quorum_play::assign(&entry.protocol, entry.begin, making)
+        quorum_lesson_runner::assign(&entry.protocol, entry.begin, making)
     }
 
     /// Grades a student's file with the instructor's `lesson.json`.
@@ -58,7 +60,8 @@ impl Jobs {
     /// If either can't be read, or if the file is for another lesson.
     pub fn grade(&self, lesson: &str, hand_in: &str) -> Result<Grade, Text> {
         let (lesson, hand_in) = HandIn::parse_for(lesson, hand_in)?;
-        let graded = self.entry_of(&lesson).and_then(|entry| quorum_play::grade(&entry.protocol, &lesson, &hand_in));
+        let graded =
+            self.entry_of(&lesson).and_then(|entry| quorum_lesson_runner::grade(&entry.protocol, &lesson, &hand_in));
         graded.map_err(LessonFault::into_problem)
     }
 
@@ -70,7 +73,7 @@ impl Jobs {
         let recording = Recording::parse(json).map_err(|bad| bad.text())?;
         let id = &recording.scenario.protocol;
         let entry = self.entry(id).ok_or_else(|| BadRecording::Protocol(id.clone()).text())?;
-        quorum_play::capture(&entry.protocol, &recording)
+        quorum_lesson_runner::capture(&entry.protocol, &recording)
     }
 
     /// Works for the lesson editor.
@@ -80,7 +83,7 @@ impl Jobs {
     pub fn author(&self, request: &author::Request) -> Result<author::Answer, Text> {
         let id = request.lesson["scenario"]["protocol"].as_str().unwrap_or_default();
         let entry = self.entry(id).ok_or_else(|| BadRecording::Protocol(id.to_owned()).text())?;
-        quorum_play::author::answer(&entry.protocol, entry.begin, request)
+        quorum_lesson_runner::author::answer(&entry.protocol, entry.begin, request)
     }
 
     fn entry_of(&self, lesson: &Lesson) -> Result<&Entry, LessonFault> {

@@ -3,7 +3,7 @@
 use core::fmt;
 use std::rc::Rc;
 
-use quorum_board::{AnyBoard, Game};
+use quorum_game::{AnyBoard, Game};
 use quorum_kernel::{CompactCollect, LabProtocol, Text};
 use quorum_lesson::{Lesson, LessonFault};
 use quorum_sim::{

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorum_board::{AnyBoard, Game, format::LevelVariation, generator::pick};
+use quorum_game::{AnyBoard, Game, format::LevelVariation, generator::pick};
 use quorum_kernel::{Members, Text, digest};
 use quorum_lesson::{Lesson, LessonFault, assignment::Making};
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! Checks lessons that are played on the board.
 
-use quorum_board::{AnyBoard, Fault, Game};
+use quorum_game::{AnyBoard, Fault, Game};
 use quorum_lesson::{Lesson, LessonFault};
 use quorum_sim::ProtocolInfo;
 

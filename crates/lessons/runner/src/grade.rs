@@ -1,6 +1,6 @@
 //! Grades a hand-in by replaying its runs and graded turns. Only those earn points, and everything else is self-reported.
 
-use quorum_board::{AnyBoard, Fault, Game, Solution};
+use quorum_game::{AnyBoard, Fault, Game, Solution};
 use quorum_kernel::{Text, digest, text};
 use quorum_lesson::{Grade, HandIn, Lesson, LessonFault, StepGrade, StepTask, StepWork, Turn};
 use quorum_sim::Recording;
@@ -165,8 +165,8 @@ fn grade_level(board: AnyBoard, game: &Game, index: usize, work: &StepWork) -> R
     let attempt = arena.attempt(&moves);
     Ok(match moves.get(attempt.moves.len()) {
         _ if attempt.is_won => StepGrade::Solved,
-        Some(_) if attempt.moves.len() == quorum_board::MOVES_MAX => {
-            StepGrade::NoReplay(Text::new("grade-too-many-moves").with("max", quorum_board::MOVES_MAX))
+        Some(_) if attempt.moves.len() == quorum_game::MOVES_MAX => {
+            StepGrade::NoReplay(Text::new("grade-too-many-moves").with("max", quorum_game::MOVES_MAX))
         }
         Some(label) => {
             let why = Text::new("grade-no-move").with("number", attempt.moves.len() + 1).with("label", label.as_str());

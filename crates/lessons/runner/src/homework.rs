@@ -2,7 +2,7 @@
 
 use core::ops::RangeInclusive;
 
-use quorum_board::{
+use quorum_game::{
     AnyBoard, Arena, Game, MOVES_MAX, Solution,
     format::{Generator, Level, LevelVariation},
     frame::Frame,

@@ -1,6 +1,6 @@
 //! Proves what a game's sheet to revise from claims, and counts its costs.
 
-use quorum_board::{
+use quorum_game::{
     AnyBoard, Fault, Game,
     format::{Blocker, BoardStep},
     trace::Cost,

@@ -1,6 +1,6 @@
 //! How much of a lesson is play: its presses, and the decisions among them.
 
-use quorum_board::Stats;
+use quorum_game::Stats;
 use quorum_lesson::{Lesson, LessonFault, Move, Step, StepTask};
 
 use crate::{

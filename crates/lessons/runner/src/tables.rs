@@ -1,10 +1,10 @@
 //! A second judge of the rules that a table lists as right. The first is the author's own positions, which can miss a bug.
 
-use quorum_board::{
+use quorum_checker::SweepJob;
+use quorum_game::{
     AnyBoard, Fault, Game,
     format::{RuleRepair, RuleTable},
 };
-use quorum_checker::SweepJob;
 use quorum_kernel::{Choice, Options, Text, text};
 use quorum_sim::{Coverage, ProtocolInfo};
 

@@ -2,7 +2,7 @@
 
 pub use quorum_kernel::{Family, Visitor};
 
-use quorum_board::AnyBoard;
+use quorum_game::AnyBoard;
 use quorum_jobs::Jobs;
 use quorum_kernel::{Program, joined, total};
 

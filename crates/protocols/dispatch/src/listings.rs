@@ -3,15 +3,15 @@
 use quorum_kernel::Family;
 use quorum_lesson::{Bundle, Glossary};
 use quorum_protocols::families::All;
-use quorum_scene::i18n::LinkedEnglish;
 use quorum_sim::{Listing, ProtocolView};
+use quorum_text::LinkedEnglish;
 
 /// The English text about servers that learners write.
 pub const FOR_PROGRAMS: &str = include_str!("../../../labs/javascript/src/locales/en.ftl");
 
 /// The English text in Fluent syntax: for the page, the engine and every protocol.
 pub fn english() -> Vec<&'static str> {
-    [quorum_scene::i18n::english(), protocols_english()].concat()
+    [quorum_text::english(), protocols_english()].concat()
 }
 
 fn protocols_english() -> Vec<&'static str> {
@@ -32,5 +32,5 @@ pub fn protocol(id: &str) -> Option<ProtocolView> {
 
 /// Returns the problems in a lesson's text, in every language, as `FILE: line N: PROBLEM`.
 pub fn check_texts(bundle: &Bundle, glossary: &Glossary) -> Vec<String> {
-    quorum_scene::check_texts(bundle, glossary, Listing::of::<All>)
+    quorum_text::check_texts(bundle, glossary, Listing::of::<All>)
 }

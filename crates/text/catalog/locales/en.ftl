@@ -1,4 +1,4 @@
-# The English text that every page has. ../src/i18n.rs describes the subset of Fluent that can be used here.
+# The English text that every page has. ../src/lib.rs describes the subset of Fluent that can be used here.
 
 # How numbers, times and lists are written.
 number-group = ,

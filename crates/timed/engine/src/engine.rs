@@ -1,7 +1,7 @@
 //! The engine's entry point, which handles commands for any protocol.
 
 use quorum_kernel::{Family, LabProtocol, Text, Visitor};
-use quorum_play::AnyProtocol;
+use quorum_lesson_runner::AnyProtocol;
 
 use crate::{
     Answer, Command, EngineRequest, Problem, Reply, RunSource,

@@ -3,7 +3,7 @@
 use quorum_checker::search_job::SearchJob;
 use quorum_kernel::Text;
 use quorum_lesson::Attempt;
-use quorum_play::Player;
+use quorum_lesson_runner::Player;
 
 use crate::{Command, LessonView, Problem, Scene, open_run::OpenRun, view};
 

@@ -1,4 +1,4 @@
-//! The engine of runs with a clock. It turns the commands of `quorum-scene-model` into its scenes.
+//! The engine of runs with a clock. It turns the commands of `quorum-scene` into its scenes.
 
 mod comparison;
 mod diagram;
@@ -20,4 +20,4 @@ mod timeline;
 mod view;
 
 pub use engine::Engine;
-use quorum_scene_model::*;
+use quorum_scene::*;

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Arg, NodeId, Text};
 use quorum_lesson::{SavedProgress, views};
-use quorum_play::{BoundLesson, Player, ScriptError, Task};
+use quorum_lesson_runner::{BoundLesson, Player, ScriptError, Task};
 use quorum_sim::{AnyWorld, History, LabeledAction, Micros, ProtocolInfo, Scenario};
 
 use crate::{

@@ -1,7 +1,7 @@
 //! Opens a run from a scenario, a lesson or a recording.
 
 use quorum_lesson::SavedProgress;
-use quorum_play::{AnyProtocol, BoundLesson};
+use quorum_lesson_runner::{AnyProtocol, BoundLesson};
 
 use crate::{ParsedLesson, Problem, RunSource, bad_lesson, open_run::OpenRun};
 

@@ -1,7 +1,7 @@
 //! Why a command failed, as text for people.
 
-use quorum_play::ScriptError;
-use quorum_scene_model::Problem;
+use quorum_lesson_runner::ScriptError;
+use quorum_scene::Problem;
 use quorum_sim::{ActionError, BadScenario};
 
 pub(crate) fn refused(why: ActionError) -> Problem {

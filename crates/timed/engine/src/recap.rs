@@ -2,7 +2,7 @@
 
 use litemap::LiteMap;
 use quorum_kernel::{CompactSort, Text};
-use quorum_play::{MadeMove, PuzzleState};
+use quorum_lesson_runner::{MadeMove, PuzzleState};
 use quorum_sim::{Causes, History, LabeledAction};
 
 use crate::{

@@ -2,7 +2,7 @@
 
 use quorum_kernel::Text;
 use quorum_lesson::SavedProgress;
-use quorum_play::BoundLesson;
+use quorum_lesson_runner::BoundLesson;
 use quorum_sim::{ACTIONS_MAX, ProtocolInfo, RECORDING_BYTES_MAX, Recording, Replay};
 
 use crate::{
@@ -83,8 +83,11 @@ impl OpenRun {
     /// A recording with which the page can save the run if the engine breaks. `None` if nothing has changed since the
     /// last one.
     pub fn black_box(&mut self) -> Option<String> {
-        let now: BlackBoxVersion =
-            (self.history.branch(), self.history.manual_actions(), self.player.as_ref().map(quorum_play::Player::step));
+        let now: BlackBoxVersion = (
+            self.history.branch(),
+            self.history.manual_actions(),
+            self.player.as_ref().map(quorum_lesson_runner::Player::step),
+        );
         if self.last_black_box.replace(now) == Some(now) {
             return None;
         }

@@ -18,7 +18,7 @@ use quorum_kernel::{
     Mode, Text, Verdict, hex,
     inspect::{Picture, Tone},
 };
-use quorum_play::Task;
+use quorum_lesson_runner::Task;
 use quorum_sim::{AnyWorld, History, PropertyInfo, ProtocolInfo, RequestCost, Run};
 
 use crate::{

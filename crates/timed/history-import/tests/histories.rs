@@ -1,8 +1,8 @@
 //! Jepsen's events in their several styles, and the errors for broken ones.
 
 use quorum_checker::linear::{Verdict, verdict};
-use quorum_files::history::{HistoryFile, view, view_of};
-use quorum_scene::i18n::say;
+use quorum_history_import::{HistoryFile, view, view_of};
+use quorum_text::say;
 
 /// Writes `0 invoke read nil; …` as EDN.
 pub fn edn(events: &str) -> String {

@@ -4,9 +4,9 @@ use quorum_checker::{
     consistency::Judgment,
     linear::{PartVerdict, Verdict, verdict},
 };
-use quorum_files::history::{HistoryFile, view};
-use quorum_scene::i18n::say;
+use quorum_history_import::{HistoryFile, view};
 use quorum_sim::draw::{Purpose, below, draw};
+use quorum_text::say;
 
 use crate::histories::{edn, fits, read};
 

@@ -1,7 +1,5 @@
-//! Other tools' files, and the verdicts on their histories.
+//! Other tools' histories, and the verdicts on them.
 
 mod histories;
 mod initial;
-mod rosters;
-mod text;
 mod transactions;

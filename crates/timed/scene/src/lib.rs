@@ -1,6 +1,6 @@
 //! What the page and an engine say to each other: commands that control a run, and scenes to draw.
 //!
-//! It has no text, so changing one compiles none of the page's engines. `quorum-scene` adds the text.
+//! It has no text, so changing one compiles none of the page's engines. `quorum-timed-words` puts it into words.
 
 mod command;
 mod consistency;

@@ -5,12 +5,12 @@
 
 pub mod search;
 
-pub use quorum_worker::{board, now_ms, send_json};
+pub use quorum_game_worker::{board, now_ms, send_json};
 
-use quorum_scene_engine::Engine;
-use quorum_scene_model::{EngineRequest, Family, Problem, Text, WorkerMessage};
+use quorum_scene::{EngineRequest, Family, Problem, Text, WorkerMessage};
+use quorum_timed_engine::Engine;
 
-use quorum_worker::{self as worker, Message};
+use quorum_game_worker::{self as worker, Message};
 
 /// Handles commands for as long as the worker lives.
 pub fn serve<F: Family>() {

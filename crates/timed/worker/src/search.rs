@@ -6,17 +6,17 @@
 
 use std::{cell::RefCell, rc::Rc};
 
-use quorum_board::{AnyBoard, Playable};
 use quorum_checker::{
     Limit,
     search_job::{RunningSearch, SearchJob, SearchReply, SearchRequest, SearchResult},
 };
+use quorum_game::{AnyBoard, Playable};
 use quorum_jobs::{Jobs, check_json};
 use quorum_kernel::{Family, Text};
 use quorum_lesson::ToolRequest;
-use quorum_scene_model::WorkerMessage;
+use quorum_scene::WorkerMessage;
 
-use quorum_worker::{Message, allocated_bytes, later, now_ms, on_message, send_bytes, send_json};
+use quorum_game_worker::{Message, allocated_bytes, later, now_ms, on_message, send_bytes, send_json};
 
 /// The length of a slice, in milliseconds. After each slice, the worker reports its progress and handles messages.
 const SLICE_MS: f64 = 100.0;

@@ -60,7 +60,9 @@ pub fn texts(folder: &Path, language: &str) -> Vec<PathBuf> {
 
 /// The whole English catalog, as its files are now.
 pub fn english(root: &Path) -> std::io::Result<String> {
-    let files = ["crates/text/catalog", "crates/protocols", "crates/labs"].map(|folder| texts(&root.join(folder), "en")).concat();
+    let files = ["crates/text/catalog", "crates/protocols", "crates/labs"]
+        .map(|folder| texts(&root.join(folder), "en"))
+        .concat();
     Ok(files.iter().map(fs::read_to_string).collect::<Result<Vec<_>, _>>()?.join("\n"))
 }
 

@@ -66,15 +66,8 @@ pub fn javascript(project: &Project) -> Result<()> {
     ];
     let files = [&FILES[..], &SERVERS_TO_REPAIR].concat();
     let [tsc, oxlint] = tools::for_javascript(project)?;
-    let options = [
-        "--noEmit",
-        "--allowJs",
-        "--checkJs",
-        "--strict",
-        "--target",
-        "es2022",
-        "crates/labs/javascript/server.d.ts",
-    ];
+    let options =
+        ["--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2022", "crates/labs/javascript/server.d.ts"];
     shell::run(project.command("node").arg(&tsc).args(options).args(&files))?;
     // These ask for the check with `@ts-check`, because they import files without types.
     let workshop = ["api", "elements", "judge", "language", "local", "recap"]

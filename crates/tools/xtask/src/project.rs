@@ -71,9 +71,9 @@ impl Project {
         shell::run(self.workspace("build").arg("--bin=quorum-bindgen"))
     }
 
-    /// Builds `quorum-pages`, which writes the text of the HTML pages.
+    /// Builds `quorum-static-html`, which writes the text of the HTML pages.
     pub fn build_pages(&self) -> Result<()> {
-        self.build_with_test("quorum-pages", "pages").map(drop)
+        self.build_with_test("quorum-static-html", "pages").map(drop)
     }
 
     /// Returns a command that runs one of our programs, once it's built.

@@ -177,7 +177,8 @@ mod tests {
         for file in ["crates/apps/web/src/lib.rs", "crates/apps/web/src/platform/site.js"] {
             assert!(needs_compiler(root, &root.join(file)), "{file}");
         }
-        for file in ["crates/text/catalog/locales/en.ftl", "crates/protocols/a/src/locales/.zh.ftl.swp", "www/engine.js"]
+        for file in
+            ["crates/text/catalog/locales/en.ftl", "crates/protocols/a/src/locales/.zh.ftl.swp", "www/engine.js"]
         {
             assert!(!needs_compiler(root, &root.join(file)), "{file}");
         }

@@ -70,15 +70,18 @@ fn no_family_depends_on_the_lessons_the_scene_or_the_texts() {
         crate::shell::stdout(tree.arg(format!("--package={package}"))).expect("cargo knows the package")
     };
     let page = uses("quorum-web", "normal");
-    assert!(page.contains("quorum-lesson") && page.contains("quorum-scene"), "this test looks for the wrong names");
+    assert!(page.contains("quorum-lesson") && page.contains("quorum-text"), "this test looks for the wrong names");
     let mut wrong = Vec::new();
     for id in quorum_families::ids() {
         let (family, engine) =
             (uses(&format!("quorum-{id}"), "normal,dev"), uses(&format!("quorum-engine-{id}"), "normal"));
         wrong.extend(
-            ["quorum-lesson", "quorum-scene"].iter().filter(|it| family.contains(*it)).map(|it| format!("{id}: {it}")),
+            ["quorum-lesson", "quorum-scene", "quorum-text"]
+                .iter()
+                .filter(|it| family.contains(*it))
+                .map(|it| format!("{id}: {it}")),
         );
-        wrong.extend(engine.contains("quorum-scene v").then(|| format!("{id}'s engine: quorum-scene")));
+        wrong.extend(engine.contains("quorum-text v").then(|| format!("{id}'s engine: quorum-text")));
     }
     assert_none(wrong, "remove these dependencies");
 }
@@ -87,13 +90,14 @@ fn no_family_depends_on_the_lessons_the_scene_or_the_texts() {
 fn the_core_and_the_page_depend_on_no_protocol() {
     let manifests = sources(&["Cargo.toml"]);
     let package = |text: &str| text.split('"').nth(1).expect("a package starts with its name").to_owned();
-    let above_core = manifests
-        .iter()
-        .filter(|(path, _)| path.starts_with("crates/protocols") || path.starts_with("crates/labs"));
+    let above_core =
+        manifests.iter().filter(|(path, _)| path.starts_with("crates/protocols") || path.starts_with("crates/labs"));
     let above_core: Vec<String> = above_core.map(|(_, text)| package(text)).collect();
     let mut wrong = Vec::new();
     for (path, text) in &manifests {
-        let is_core = ["simulation", "game", "lessons", "timed", "text"].iter().any(|it| path.starts_with(format!("crates/{it}")));
+        let is_core = ["simulation", "game", "lessons", "timed", "text"]
+            .iter()
+            .any(|it| path.starts_with(format!("crates/{it}")));
         if !is_core
             && !["web", "pages", "protocol-list"].iter().any(|app| path.starts_with(format!("crates/apps/{app}")))
         {

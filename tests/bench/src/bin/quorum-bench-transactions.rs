@@ -16,7 +16,7 @@ fn main() {}
 fn main() {
     use database::{Isolation, Workload};
     use quorum_bench::table::{self, Row, Section};
-    use quorum_files::history::{judge_transactions, read_transactions};
+    use quorum_history_import::{judge_transactions, read_transactions};
 
     // The seconds and the MB, including the file's.
     let measure = |workload: Workload, transactions| {

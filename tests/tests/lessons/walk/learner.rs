@@ -1,12 +1,13 @@
 //! A learner who follows a step's plan, and only sends the commands that the page would send.
 
 use quorum_lesson::{StepSearchResult, StepTask, TimedMove};
-use quorum_scene::{Command, FixStatus, LessonSource, LessonView, PuzzleOutcome, Scene, TaskView, i18n::say};
-use quorum_scene_engine::Engine;
+use quorum_scene::{Command, FixStatus, LessonSource, LessonView, PuzzleOutcome, Scene, TaskView};
 use quorum_tests::{
     Ask,
     plan::{Action, Plan, PuzzleMove},
 };
+use quorum_text::say;
+use quorum_timed_engine::Engine;
 
 use super::controls::is_offered;
 

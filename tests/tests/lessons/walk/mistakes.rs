@@ -1,7 +1,7 @@
 //! Solutions that pass the lesson check, but that a learner can't play in the page.
 
 use quorum_dispatch::check_json;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use super::walk;

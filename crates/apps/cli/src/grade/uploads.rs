@@ -7,9 +7,9 @@ use std::{
 };
 
 use anyhow::{Context, Result, anyhow};
-use quorum_files::hand_ins::{HandInFile, HandIns, is_junk};
+use quorum_class_import::hand_ins::{HandInFile, HandIns, is_junk};
 use quorum_kernel::Text;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 /// Returns the hand-ins in the order of their paths. Leaves out everything in `skipped`.
 pub fn read(path: &Path, skipped: &[PathBuf]) -> Result<Vec<HandInFile>> {

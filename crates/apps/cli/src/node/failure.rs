@@ -2,8 +2,8 @@
 
 use quorum_javascript::{Place, Recap};
 use quorum_kernel::{Text, text};
-use quorum_programs::Fault;
-use quorum_scene::i18n::say;
+use quorum_lab_processes::Fault;
+use quorum_text::say;
 
 /// How many of a run's last events are printed, and how many before its turning point.
 const LAST_EVENTS: u32 = 12;

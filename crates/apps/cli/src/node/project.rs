@@ -10,9 +10,9 @@ use anyhow::{Context, Result, bail, ensure};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorum_javascript::{Assignment, External, assignment};
 use quorum_kernel::Text;
+use quorum_lab_processes::{Files, Language, Launch, PROJECT_BYTES_MAX, read_project, working_python};
 use quorum_lesson::{HandIn, Lesson, Receipt, prose::Prose};
-use quorum_programs::{Files, Language, Launch, PROJECT_BYTES_MAX, read_project, working_python};
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 use crate::{Outcome, lesson_source::LessonSource, output, sources};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use quorum_kernel::{digest, shrink};
-use quorum_play::{AnyProtocol, BoundMove, play};
+use quorum_lesson_runner::{AnyProtocol, BoundMove, play};
 use quorum_sim::{History, ProtocolInfo, Run, Scenario};
 
 /// How long a run continues after its last action, in milliseconds.

@@ -1,10 +1,10 @@
 //! Gives the levels of a game their variations.
 
 use anyhow::{Context, Result, anyhow, ensure};
-use quorum_board::Stats;
+use quorum_game::Stats;
 use quorum_lesson::Lesson;
-use quorum_play::homework::{self, Wanted};
-use quorum_scene::i18n::say;
+use quorum_lesson_runner::homework::{self, Wanted};
+use quorum_text::say;
 use serde_json::Value;
 
 use crate::progress::during;

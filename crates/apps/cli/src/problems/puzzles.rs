@@ -6,7 +6,7 @@ use std::{
 };
 
 use quorum_lesson::{BudgetItem, Lesson};
-use quorum_play::{AnyProtocol, BoundLesson};
+use quorum_lesson_runner::{AnyProtocol, BoundLesson};
 use serde_json::{Value, json};
 
 use super::{

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use anyhow::{Context, Result, ensure};
 use quorum_kernel::NodeId;
-use quorum_play::swaps::{essence, swapped};
+use quorum_lesson_runner::swaps::{essence, swapped};
 use serde_json::{Value, json};
 
 use super::template::{Template, in_turn};

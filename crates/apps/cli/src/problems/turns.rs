@@ -2,7 +2,7 @@
 
 use quorum_kernel::digest;
 use quorum_lesson::{Lesson, Turn};
-use quorum_play::{AnyProtocol, BoundLesson};
+use quorum_lesson_runner::{AnyProtocol, BoundLesson};
 use quorum_sim::{History, LabeledAction, Micros, Scenario};
 use serde_json::{Value, json};
 
@@ -57,7 +57,7 @@ fn task(protocol: &AnyProtocol, scenario: &Scenario, plan: &Plan, moment: &Momen
     step["id"] = "turn".into();
     let lesson = json!({ "format": 1, "id": "turn", "minutes": 1, "scenario": scenario, "steps": [{ "turn": step }] });
     let lesson = BoundLesson::new(protocol.clone(), Lesson::parse(&lesson.to_string()).ok()?).ok()?;
-    Some((task, quorum_play::turn_of(protocol, &lesson.steps[0]).ok()?))
+    Some((task, quorum_lesson_runner::turn_of(protocol, &lesson.steps[0]).ok()?))
 }
 
 /// The first moment of an attack in which the bug is an answer. The rest of the attack then shows its harm.

@@ -9,8 +9,9 @@ use std::{
 
 use anyhow::{Context, Result, anyhow, ensure};
 use quorum_lesson::{Bundle, Curriculum, Lesson, edition_file, prose::without_comments, student_copy};
-use quorum_scene::{i18n::say, read_lesson};
+use quorum_scene::read_lesson;
 use quorum_sim::saved::strict_json;
+use quorum_text::say;
 use serde_json::{Value, json};
 
 use crate::{

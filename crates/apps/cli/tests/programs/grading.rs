@@ -7,7 +7,7 @@ use std::{
     process::Command,
 };
 
-use quorum_programs::Language::{self, Go, Python};
+use quorum_lab_processes::Language::{self, Go, Python};
 use serde_json::{Value, json};
 
 use super::project::{Project, example};
@@ -87,7 +87,10 @@ sys.exit(" ".join([works("own.txt", "w"), works({grades:?}, "a"), works({solutio
     let printed = project.run("lesson grade class --run-untrusted-programs", 0);
     assert!(printed.contains("Ada, 1 of 1"), "{printed}");
     let warning = "a program can read the lesson and its classmates’ hand-ins";
-    assert!(printed.contains(if quorum_programs::can_hide_files() { "yes no no no" } else { warning }), "{printed}");
+    assert!(
+        printed.contains(if quorum_lab_processes::can_hide_files() { "yes no no no" } else { warning }),
+        "{printed}"
+    );
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The libraries, starters, solutions and planted bugs in `crates/labs/processes/languages`.
 
-use quorum_programs::Language::{self, Go, Python, Rust};
-use quorum_programs::{Launch, Live};
+use quorum_lab_processes::Language::{self, Go, Python, Rust};
+use quorum_lab_processes::{Launch, Live};
 use serde_json::{Value, json};
 
 use super::project::{Project, edited, example};

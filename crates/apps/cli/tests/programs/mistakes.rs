@@ -6,7 +6,7 @@ use std::{
     process::Stdio,
 };
 
-use quorum_programs::Language::{self, Go, Python};
+use quorum_lab_processes::Language::{self, Go, Python};
 
 use super::project::{Project, edited, example};
 

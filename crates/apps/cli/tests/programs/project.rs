@@ -2,7 +2,7 @@
 
 use std::{ops::Deref, process::Command};
 
-use quorum_programs::Language;
+use quorum_lab_processes::Language;
 
 use crate::{Folder, ours};
 

@@ -1,5 +1,5 @@
 //! The program that plays this family's games on the board.
 
 fn main() {
-    quorum_engine::board::serve::<quorum_chubby::multi_paxos::MultiPaxos>();
+    quorum_timed_worker::board::serve::<quorum_chubby::multi_paxos::MultiPaxos>();
 }

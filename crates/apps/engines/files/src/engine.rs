@@ -2,12 +2,12 @@
 
 use std::io::Cursor;
 
-use quorum_files::{
-    decode,
+use quorum_class_import::{
     hand_ins::{HandInFile, HandIns, is_zip},
-    history::view_of,
     roster,
 };
+use quorum_encoding::decode;
+use quorum_history_import::view_of;
 use quorum_kernel::Text;
 use wasm_bindgen::{JsValue, closure::Closure, prelude::wasm_bindgen};
 

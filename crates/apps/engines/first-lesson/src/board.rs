@@ -1,5 +1,5 @@
 //! The program that plays the games about remote calls.
 
 fn main() {
-    quorum_worker::board::serve::<quorum_raft::rpc::Rpc>();
+    quorum_game_worker::board::serve::<quorum_raft::rpc::Rpc>();
 }

@@ -3,5 +3,5 @@
 use quorum_groups::{Family, causal_broadcast::CausalBroadcast};
 
 fn main() {
-    quorum_engine::search::serve_with_board::<Family, CausalBroadcast>(Family::searcher().into());
+    quorum_timed_worker::search::serve_with_board::<Family, CausalBroadcast>(Family::searcher().into());
 }

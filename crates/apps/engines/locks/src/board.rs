@@ -1,5 +1,5 @@
 //! The program that plays the games about one Redis server on the board.
 
 fn main() {
-    quorum_engine::board::serve::<quorum_locks::redis::RedisLock>();
+    quorum_timed_worker::board::serve::<quorum_locks::redis::RedisLock>();
 }

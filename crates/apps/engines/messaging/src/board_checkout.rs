@@ -1,5 +1,5 @@
 //! The program that plays the checkout's games on the board.
 
 fn main() {
-    quorum_engine::board::serve::<quorum_messaging::checkout::Checkout>();
+    quorum_timed_worker::board::serve::<quorum_messaging::checkout::Checkout>();
 }

@@ -1,5 +1,5 @@
 //! The program that plays Kafka's games on the board.
 
 fn main() {
-    quorum_engine::board::serve::<quorum_messaging::kafka::Kafka>();
+    quorum_timed_worker::board::serve::<quorum_messaging::kafka::Kafka>();
 }

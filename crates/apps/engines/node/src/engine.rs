@@ -5,10 +5,10 @@
 
 use std::cell::RefCell;
 
-use quorum_engine::now_ms;
 use quorum_javascript::{Failure, JavaScript, Judge, Recap, Report, Runner};
 use quorum_kernel::Text;
 use quorum_lesson::{Lesson, LessonFault, ToolRequest};
+use quorum_timed_worker::now_ms;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::{JsValue, prelude::wasm_bindgen};
 
@@ -79,7 +79,7 @@ fn main() {
     if HOST.with(|host| host == "127.0.0.1" || host == "localhost") {
         quorum_javascript::attach(Some(Box::new(LocalProgram)));
     }
-    quorum_engine::serve_with::<JavaScript>("", |json| {
+    quorum_timed_worker::serve_with::<JavaScript>("", |json| {
         match (serde_json::from_str(json), serde_json::from_str(json)) {
             (Ok(request), _) => {
                 JUDGE.with_borrow_mut(|it| judge(request, it)).unwrap_or_else(|why| send(&Err::<(), _>(why)))
@@ -123,5 +123,5 @@ fn judge(request: JudgeRequest, slot: &mut Option<Judge>) -> Result<(), Text> {
 }
 
 fn send(reply: &impl Serialize) {
-    quorum_engine::send_json(&serde_json::to_string(reply).expect("plain data"));
+    quorum_timed_worker::send_json(&serde_json::to_string(reply).expect("plain data"));
 }

@@ -3,5 +3,5 @@
 use quorum_objects::{Family, crdt::Crdt};
 
 fn main() {
-    quorum_engine::search::serve_with_board::<Family, Crdt>(Family::searcher().into());
+    quorum_timed_worker::search::serve_with_board::<Family, Crdt>(Family::searcher().into());
 }

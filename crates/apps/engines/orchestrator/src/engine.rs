@@ -1,5 +1,5 @@
 //! The program that shows this family's runs in the page.
 
 fn main() {
-    quorum_engine::serve::<quorum_orchestrator::Family>();
+    quorum_timed_worker::serve::<quorum_orchestrator::Family>();
 }

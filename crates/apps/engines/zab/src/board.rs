@@ -1,5 +1,5 @@
 //! The program that plays Zab's games on the board.
 
 fn main() {
-    quorum_engine::board::serve::<quorum_zab::zab::Zab>();
+    quorum_timed_worker::board::serve::<quorum_zab::zab::Zab>();
 }

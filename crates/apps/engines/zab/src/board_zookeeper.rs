@@ -1,5 +1,5 @@
 //! The program that plays ZooKeeper's games on the board.
 
 fn main() {
-    quorum_engine::board::serve::<quorum_zab::zookeeper::ZooKeeper>();
+    quorum_timed_worker::board::serve::<quorum_zab::zookeeper::ZooKeeper>();
 }

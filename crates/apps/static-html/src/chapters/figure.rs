@@ -1,7 +1,8 @@
 //! A chapter's figure: a sequence diagram for each frame of a real run. The tests write its data.
 
 use maud::{Html, html};
-use quorum_scene::{Text, i18n::say};
+use quorum_kernel::Text;
+use quorum_text::say;
 use serde::Deserialize;
 
 use super::sheet::Sheet;

@@ -15,7 +15,7 @@ use std::{
 
 use anyhow::{Context, Result};
 use maud::{DOCTYPE, Html, html};
-use quorum_scene::i18n::{Catalog, Direction, ENGLISH, set_language};
+use quorum_text::{Catalog, Direction, ENGLISH, set_language};
 
 use crate::{
     course::{Course, read},

@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, fs, path::Path};
 
 use anyhow::{Context, Result, ensure};
 use maud::{Html, html};
-use quorum_scene::source::function_around;
+use quorum_excerpts::function_around;
 
 use super::sheet::Sheet;
 use crate::course::read;

@@ -1,7 +1,8 @@
 //! A protocol's rule sheet, in the words of its own text.
 
 use maud::{Html, html};
-use quorum_scene::{Text, i18n::say};
+use quorum_kernel::Text;
+use quorum_text::say;
 use serde::Deserialize;
 
 #[derive(Default, Deserialize)]

@@ -1,8 +1,8 @@
 //! The board's characters and small things.
 
-use quorum_board::table::{Lease, Mood, Token};
+use quorum_game::table::{Lease, Mood, Token};
 use quorum_kernel::NodeId;
-use quorum_scene::i18n::{name, say};
+use quorum_text::{name, say};
 use yew::{Html, classes, html};
 
 use crate::{files::own_picture, widgets::draw_picture};

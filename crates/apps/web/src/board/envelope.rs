@@ -1,8 +1,8 @@
 //! A message as a letter, with its thread back to its sender and its flight. `motion.rs` places those two.
 
-use quorum_board::table::Mood;
+use quorum_game::table::Mood;
 use quorum_kernel::NodeId;
-use quorum_scene::i18n::name;
+use quorum_text::name;
 use yew::{Classes, Html, classes, html};
 
 use super::art;

@@ -1,8 +1,8 @@
 //! A person or a server. Every node on the board is drawn here.
 
-use quorum_board::table::Mood;
+use quorum_game::table::Mood;
 use quorum_kernel::NodeId;
-use quorum_scene::i18n::name;
+use quorum_text::name;
 use yew::{Classes, Html, classes, html};
 
 use super::art::{self, Expression};

@@ -1,14 +1,12 @@
 //! The things that a node holds, and the shelves that they're on.
 
-use quorum_board::table::{Mood, ShelfForm};
+use quorum_game::table::{Mood, ShelfForm};
 use quorum_kernel::{
     NodeId,
     inspect::{Item, ItemState},
 };
-use quorum_scene::{
-    i18n::say,
-    stage_words::{label, with_node_names},
-};
+use quorum_text::say;
+use quorum_timed_words::stage_words::{label, with_node_names};
 use yew::{Html, classes, html};
 
 use super::art;
@@ -109,7 +107,7 @@ impl Shelf {
         Self { title: None, form: ShelfForm::Plain, things, places: 0 }
     }
 
-    pub fn of(shelf: &quorum_board::table::Shelf) -> Self {
+    pub fn of(shelf: &quorum_game::table::Shelf) -> Self {
         let things = shelf.items.iter().map(Thing::of).chain(shelf.lost.iter().map(Thing::lost)).collect();
         Self { title: shelf.title.as_ref().map(say), form: shelf.form, things, places: shelf.places }
     }

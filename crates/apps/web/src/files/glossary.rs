@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorum_kernel::Text;
 use quorum_lesson::{Glossary, LessonFault};
-use quorum_scene::i18n::ENGLISH;
+use quorum_text::ENGLISH;
 use yew::hook;
 
 use crate::platform::{Loaded, fetch_text, use_refreshed};

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorum_kernel::Text;
 use quorum_lesson::{Bundle, Curriculum, Lesson, edition_file, prose::Prose, student_copy};
-use quorum_scene::i18n::{ENGLISH, Language};
+use quorum_text::{ENGLISH, Language};
 use yew::{hook, use_mut_ref};
 
 use super::{drafts::load_draft, earlier_progress, load_progress, stored_name};
@@ -179,7 +179,7 @@ impl LessonFiles {
 
     /// How the names of its downloads begin.
     pub fn file_stem(&self) -> String {
-        quorum_scene::file_stem(&self.id, &self.prose.title)
+        quorum_gradebook::file_stem(&self.id, &self.prose.title)
     }
 
     pub fn is_hosted(&self) -> bool {

@@ -1,6 +1,6 @@
 //! The mistakes that come back on a later day. Each game has one entry in the browser's storage.
 
-use quorum_board::{Difficulty, Order};
+use quorum_game::{Difficulty, Order};
 use quorum_lesson::{Mistakes, is_id};
 
 use super::progress::NotSaved;

@@ -1,7 +1,7 @@
 //! Gives the stage the lesson's names and pictures for nodes and messages.
 
 use quorum_kernel::{Arg, Text};
-use quorum_scene::i18n::{name, own_name, set_names};
+use quorum_text::{name, own_name, set_names};
 use yew::{hook, use_memo};
 
 use super::LessonFiles;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_scene::Roster;
+use quorum_gradebook::Roster;
 
 use super::LessonFiles;
 use crate::platform::{HandInFile, Route, browser::GivenFile};

@@ -1,6 +1,6 @@
 //! The work in each step of a game, and the place at which the learner has left it. Neither is the record of any progress.
 
-use quorum_board::{Order, screen::Saved};
+use quorum_game::{Order, screen::Saved};
 use serde::{Deserialize, Serialize};
 use web_sys::Storage;
 

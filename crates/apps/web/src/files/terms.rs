@@ -2,7 +2,7 @@
 
 use quorum_kernel::Text;
 use quorum_lesson::Lesson;
-use quorum_scene::i18n::Language;
+use quorum_text::Language;
 
 use super::{LessonFiles, fetch_curriculum};
 use crate::platform::{Layout, Query};

@@ -1,8 +1,9 @@
 //! The bar above a game: its levels, the rules' button on a phone, and the menu.
 
-use quorum_board::{Difficulty, Press};
+use quorum_game::{Difficulty, Press};
+use quorum_kernel::Text;
 use quorum_lesson::{SavedProgress, Step};
-use quorum_scene::{Text, i18n::say};
+use quorum_text::say;
 use yew::{Callback, Html, classes, html};
 
 use super::{

@@ -1,6 +1,6 @@
 //! A rule as a table of cases. The lesson supplies its rows, its columns, its choices and their words.
 
-use quorum_board::{Press, format::RuleTable};
+use quorum_game::{Press, format::RuleTable};
 use quorum_lesson::prose::{Block, Inline, Question, plain};
 use yew::{Callback, Html, classes, html};
 

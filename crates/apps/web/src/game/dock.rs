@@ -1,12 +1,12 @@
 //! What's next to the board, or below it on a phone: the checker's advice, the choices, and the buttons.
 
-use quorum_board::{
+use quorum_game::{
     Difficulty, Press,
     format::BoardStep,
     screen::{Advice, Report, RuleView, Task, Verdict},
 };
 use quorum_kernel::Text;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Callback, Html, html};
 
 use super::{

@@ -1,6 +1,6 @@
 //! A game on paper: each step's position, and in the answer key, its shortest win and its reasons.
 
-use quorum_board::{
+use quorum_game::{
     MOVES_MAX, Opening, Press, Request, Screen,
     format::BoardStep,
     frame::Frame,
@@ -8,7 +8,7 @@ use quorum_board::{
 };
 use quorum_kernel::Text;
 use quorum_lesson::prose::Choice;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Html, html};
 
 use super::{

@@ -1,6 +1,6 @@
 //! A game's keys. Arrows go from move to move. In a lecture, a remote's two buttons play the game forward and back.
 
-use quorum_board::{Press, Screen, screen::Stage};
+use quorum_game::{Press, Screen, screen::Stage};
 use yew::{Callback, KeyboardEvent, hook};
 
 use crate::{

@@ -2,9 +2,11 @@
 
 use std::{cmp::Ordering, rc::Rc};
 
-use quorum_board::{Difficulty, Press, Screen};
+use quorum_game::{Difficulty, Press, Screen};
+use quorum_kernel::Text;
 use quorum_lesson::{Step, prose::END_SECTION};
-use quorum_scene::{StepMark, Text, i18n::say};
+use quorum_scene::StepMark;
+use quorum_text::say;
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
 
 use super::{
@@ -139,7 +141,7 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
             <div class="screen game" data-layout={layout.name()} data-lesson={files.id.clone()} data-step={step.filter(|_| !has_ended)}
                 data-done={session.screen.as_ref().map(|screen| screen.is_done.to_string())}>
                 { bar.draw(&query) }
-                <@{main} class="below-bar" lang={files.in_english.as_ref().map(|_| quorum_scene::i18n::ENGLISH)}>{ content }</@>
+                <@{main} class="below-bar" lang={files.in_english.as_ref().map(|_| quorum_text::ENGLISH)}>{ content }</@>
                 <>{ for dialog }</>
                 <>if layout == Layout::Normal && session.screen.as_ref().is_some_and(|screen| screen.step > 0) { <NextEngine id={files.id.clone()} /> }</>
             </div>

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_board::{
+use quorum_game::{
     Difficulty, Screen,
     format::BoardStep,
     screen::{Advice, Task},

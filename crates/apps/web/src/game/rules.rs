@@ -1,6 +1,6 @@
 //! The rule sheet: each rule is a sentence with one blank.
 
-use quorum_board::{
+use quorum_game::{
     Press,
     screen::{RuleView, Stage, Task, Verdict},
     table::Row,
@@ -137,7 +137,7 @@ pub fn whole_sheet(words: Words<'_>, press: &Callback<Press>) -> Option<Html> {
     // The key lets the earned sheet start at its top.
     Some(html! {
         <section key={holds.to_string()} class={classes!("whole-sheet", holds.then_some("earned"))} aria-label={t!("board-rules")} tabindex="0">
-            <div class="cast">{ for people.map(|it| art::person(it.node, quorum_board::table::Mood::Happy)) }{ art::gremlin(holds) }</div>
+            <div class="cast">{ for people.map(|it| art::person(it.node, quorum_game::table::Mood::Happy)) }{ art::gremlin(holds) }</div>
             <div class="sentences">
                 <ul>{ for screen.rules.iter().filter(is_shown).map(item) }</ul>
                 if holds { { for left_out(words.lesson, words.prose) } }

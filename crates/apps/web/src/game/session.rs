@@ -5,7 +5,7 @@ use std::{
     rc::Rc,
 };
 
-use quorum_board::{
+use quorum_game::{
     Assigned, Difficulty, Opening, Order, Press, Reply, Request, Screen,
     screen::{Advice, Saved, Task},
 };

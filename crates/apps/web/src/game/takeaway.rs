@@ -1,6 +1,6 @@
 //! What a finished level offers besides the next one. Each opens a dialog, whose code is only downloaded then.
 
-use quorum_board::{
+use quorum_game::{
     Screen,
     screen::{Stage, Task},
 };

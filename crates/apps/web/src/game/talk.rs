@@ -1,6 +1,6 @@
 //! The text above the board: a level's goal and story, and then how it has turned out.
 
-use quorum_board::{
+use quorum_game::{
     Press,
     screen::{Report, Task, Verdict},
 };

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_board::Screen;
+use quorum_game::Screen;
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_node_ref, use_state_eq};
 
 use super::{

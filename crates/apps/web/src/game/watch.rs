@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_board::{
+use quorum_game::{
     Opening, Press, Request, Screen,
     screen::{Replay, Saved, Task},
 };

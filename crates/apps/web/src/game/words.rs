@@ -1,6 +1,6 @@
 //! Finds the words for a screen in its lesson's text.
 
-use quorum_board::{
+use quorum_game::{
     Screen,
     format::Blocker,
     screen::{Report, RuleView},

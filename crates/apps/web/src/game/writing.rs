@@ -1,6 +1,6 @@
 //! What the page says and offers while a learner writes a rule as a table.
 
-use quorum_board::{
+use quorum_game::{
     Press,
     screen::{Report, Stage, Verdict},
 };

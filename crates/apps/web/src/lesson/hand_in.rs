@@ -1,7 +1,9 @@
 //! The dialog in which a student hands in a lesson.
 
+use quorum_gradebook::{rules_condition, step_worth};
 use quorum_lesson::{HandIn, Receipt, StepWork, clean_name, plain_id, task_digest};
-use quorum_scene::{StepMark, i18n::say, link::ADDRESS_SAFE, rules_condition, step_worth};
+use quorum_scene::{StepMark, link::ADDRESS_SAFE};
+use quorum_text::say;
 use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_state};
 
 use super::name_form::{id_field, name_field};

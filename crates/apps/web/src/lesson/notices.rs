@@ -1,6 +1,7 @@
 //! The pages that stand in for a lesson or a run while it loads, or if it can't be opened.
 
-use quorum_scene::{Text, i18n::say};
+use quorum_kernel::Text;
+use quorum_text::say;
 use yew::{Html, html};
 
 use crate::{platform::Route, widgets::plain_page};

@@ -1,10 +1,8 @@
 //! Draws a lesson's text. It comes as plain data, so an author's HTML never reaches the page.
 
 use quorum_lesson::prose::{Block, Inline, names_kind};
-use quorum_scene::{
-    LegendItem,
-    i18n::{earlier_legend_names, name, own_name, say, say_in_english},
-};
+use quorum_scene::LegendItem;
+use quorum_text::{earlier_legend_names, name, own_name, say, say_in_english};
 use yew::{Html, html};
 
 use super::terms::definition_id;

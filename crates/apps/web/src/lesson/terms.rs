@@ -5,7 +5,7 @@ use std::{cell::RefCell, rc::Rc};
 
 use gloo::timers::callback::Timeout;
 use quorum_lesson::Term;
-use quorum_scene::i18n::ENGLISH;
+use quorum_text::ENGLISH;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
 use yew::{Html, Properties, component, html};

@@ -1,7 +1,7 @@
 //! The root component. It shows the page for the current address, provides the reader's language, and opens files that
 //! are dropped anywhere.
 
-use quorum_scene::Text;
+use quorum_kernel::Text;
 use yew::{Callback, ContextProvider, Html, component, html, use_callback};
 
 use super::{

@@ -2,7 +2,7 @@
 
 use quorum_kernel::Text;
 use quorum_lesson::{Curriculum, Summary, is_id, summaries_file};
-use quorum_scene::i18n::Language;
+use quorum_text::Language;
 use yew::hook;
 
 use crate::{

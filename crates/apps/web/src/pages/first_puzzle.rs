@@ -1,6 +1,6 @@
 //! The first level of the first lesson, which visitors can play right on the start page.
 
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Callback, Html, Properties, component, html, use_effect_with};
 
 use crate::{

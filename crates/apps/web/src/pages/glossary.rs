@@ -2,7 +2,7 @@
 
 use quorum_kernel::CompactSort;
 use quorum_lesson::{Glossary, Term};
-use quorum_scene::i18n::{ENGLISH, say};
+use quorum_text::{ENGLISH, say};
 use web_sys::FocusOptions;
 use yew::{Html, Properties, classes, component, hook, html, use_effect, use_effect_with, use_mut_ref, use_state_eq};
 

@@ -1,6 +1,6 @@
 //! The start page.
 
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Callback, Html, component, html, use_force_update, use_mut_ref, use_state};
 
 use super::{

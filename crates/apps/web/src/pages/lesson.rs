@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_scene::Text;
+use quorum_kernel::Text;
 use yew::{ContextProvider, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::print::PrintPage;

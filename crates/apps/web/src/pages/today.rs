@@ -1,6 +1,6 @@
 //! What the start page suggests for today: where the learner stopped, their mistakes, a route, and the day's puzzle.
 
-use quorum_board::{Difficulty, Order};
+use quorum_game::{Difficulty, Order};
 use quorum_lesson::Track;
 use yew::{Html, html};
 

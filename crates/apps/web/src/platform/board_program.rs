@@ -1,9 +1,8 @@
 //! A board's program, which runs in a worker.
 
 use js_sys::Uint8Array;
-use quorum_board::{Reply, Request, Screen, trace::Trace};
+use quorum_game::{Reply, Request, Screen, trace::Trace};
 use quorum_kernel::Text;
-use quorum_scene::i18n;
 use wasm_bindgen::{JsCast, JsValue};
 
 use super::worker::{Answers, Worker};
@@ -18,7 +17,7 @@ pub fn script(protocol: &str) -> Result<String, Text> {
 pub fn read(data: JsValue) -> Option<Reply> {
     let reply = postcard::from_bytes(&data.dyn_into::<Uint8Array>().ok()?.to_vec()).ok()?;
     if let Reply::Ready(english) = &reply {
-        i18n::extend(english);
+        quorum_text::extend(english);
     }
     Some(reply)
 }

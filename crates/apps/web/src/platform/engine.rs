@@ -3,14 +3,14 @@
 use js_sys::Uint8Array;
 use quorum_kernel::Program;
 use quorum_protocol_list::{FIRST_FAMILY, family_of};
-use quorum_scene::{WorkerMessage, i18n};
+use quorum_scene::WorkerMessage;
 use wasm_bindgen::{JsCast, JsValue};
 
 /// Decodes an engine's message. The first one brings its protocols' English text, which is added to the catalog.
 pub fn read(data: JsValue) -> Option<WorkerMessage> {
     let message = WorkerMessage::from_bytes(&data.dyn_into::<Uint8Array>().ok()?.to_vec())?;
     if let WorkerMessage::Ready(english) = &message {
-        i18n::extend(english);
+        quorum_text::extend(english);
     }
     Some(message)
 }

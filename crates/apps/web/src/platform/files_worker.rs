@@ -1,7 +1,8 @@
 //! The connection to the worker that reads histories, hand-ins, rosters and other encodings than UTF-8 (`crates/timed/history-import`).
 
+use quorum_gradebook::Roster;
 use quorum_kernel::Text;
-use quorum_scene::{HistoryView, Roster};
+use quorum_scene::HistoryView;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::JsCast;
 

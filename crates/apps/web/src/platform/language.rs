@@ -3,7 +3,7 @@
 use std::{cell::Cell, rc::Rc};
 
 use quorum_kernel::Text;
-use quorum_scene::i18n::{Catalog, ENGLISH, Language, SHORT_TRANSLATION, languages, pick, set_language};
+use quorum_text::{Catalog, ENGLISH, Language, SHORT_TRANSLATION, languages, pick, set_language};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::{Callback, Reducible, UseReducerDispatcher, hook, use_context, use_effect_with, use_reducer_eq};
 

@@ -3,7 +3,7 @@
 use std::{cell::Cell, pin::Pin, rc::Rc};
 
 use quorum_kernel::Text;
-use quorum_scene::i18n::{LATER_ENGLISH, TIMED_ENGLISH, extend};
+use quorum_text::{LATER_ENGLISH, TIMED_ENGLISH, extend};
 use yew::Html;
 
 pub type Task<T> = Pin<Box<dyn Future<Output = T>>>;

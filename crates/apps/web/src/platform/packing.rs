@@ -3,7 +3,8 @@
 
 use js_sys::Uint8Array;
 use quorum_kernel::Text;
-use quorum_scene::{RECORDING_BYTES_MAX, i18n::say, link};
+use quorum_scene::{RECORDING_BYTES_MAX, link};
+use quorum_text::say;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 

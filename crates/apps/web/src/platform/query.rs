@@ -1,6 +1,6 @@
 //! The query of a lesson's address, which says how to show the lesson: `?step=crash&embed`.
 
-use quorum_board::{Difficulty, Order};
+use quorum_game::{Difficulty, Order};
 
 /// The words for difficulties in an address. They come after the seed, so that a link that's cut off has no position.
 const DIFFICULTIES: [(Difficulty, &str); 4] = [

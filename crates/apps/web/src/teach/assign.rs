@@ -1,14 +1,12 @@
 //! Makes an assignment from a lesson, and hands out its two files.
 
+use quorum_gradebook::{rules_condition, step_title, step_worth};
 use quorum_kernel::Text;
 use quorum_lesson::{
     Bundle, ToolRequest,
     assignment::{self, Order},
 };
-use quorum_scene::{
-    i18n::{Language, say},
-    rules_condition, step_title, step_worth,
-};
+use quorum_text::{Language, say};
 use yew::{Html, Properties, UseStateHandle, component, html, use_memo, use_state_eq};
 
 use super::{

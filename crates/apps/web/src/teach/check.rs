@@ -5,10 +5,7 @@ use std::rc::Rc;
 use quorum_kernel::Text;
 use quorum_lesson::{Bundle, Lesson, PuzzleReport, ToolRequest};
 use quorum_protocol_list::{IDS, family_of, listing};
-use quorum_scene::{
-    check_texts,
-    i18n::{ENGLISH, say},
-};
+use quorum_text::{ENGLISH, check_texts, say};
 use yew::{Callback, Html, Properties, component, html};
 
 use super::{Tools, progress_bar};

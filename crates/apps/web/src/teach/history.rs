@@ -1,6 +1,7 @@
 //! The page that checks a history from another system, and shows its operations.
 
-use quorum_scene::{CycleStop, HistoryBar, HistoryView, i18n::say};
+use quorum_scene::{CycleStop, HistoryBar, HistoryView};
+use quorum_text::say;
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref, use_state};
 
 use super::progress_bar;

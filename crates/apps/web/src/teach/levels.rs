@@ -1,9 +1,9 @@
 //! What “Make a level” shares with the editor: the verbs that a level can have, and the fields for their budgets.
 
-use quorum_board::{Game, Screen, format::Verbs, frame::Verb};
+use quorum_game::{Game, Screen, format::Verbs, frame::Verb};
 use quorum_kernel::{NodeId, Text};
 use quorum_lesson::BoardRun;
-use quorum_scene::i18n::{name, say};
+use quorum_text::{name, say};
 use yew::{Callback, Event, Html, html};
 
 use crate::platform::{distinct, field_value};

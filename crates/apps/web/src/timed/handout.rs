@@ -7,7 +7,9 @@ use quorum_lesson::{
     Step, StepTask, Turn,
     prose::{Question, Section},
 };
-use quorum_scene::{Command, LessonSource, PlayedSolution, Scene, TaskView, i18n::time};
+use quorum_scene::{Command, LessonSource, Scene, TaskView};
+use quorum_text::time;
+use quorum_timed_words::PlayedSolution;
 use yew::{ContextProvider, Html, html};
 
 use crate::{

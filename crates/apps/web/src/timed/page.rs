@@ -2,11 +2,10 @@
 
 use std::rc::Rc;
 
+use quorum_kernel::Text;
 use quorum_lesson::{SavedProgress, Step, StepTask, StepWork, Term, prose::Prose};
-use quorum_scene::{
-    Command, LessonSource, LessonView, TaskView, Text,
-    i18n::{ENGLISH, say},
-};
+use quorum_scene::{Command, LessonSource, LessonView, TaskView};
+use quorum_text::{ENGLISH, say};
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
 
 use crate::{

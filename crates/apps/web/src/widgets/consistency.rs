@@ -1,6 +1,7 @@
 //! A table with one row per consistency model, which says whether the model allows the clients' replies.
 
-use quorum_scene::{ModelVerdict, i18n::say};
+use quorum_scene::ModelVerdict;
+use quorum_text::say;
 use yew::{Html, html};
 
 use crate::widgets::draw_icon;

@@ -1,6 +1,6 @@
 //! The bar at the top: the name of the page, and the buttons for the whole page.
 
-use quorum_scene::i18n::Language;
+use quorum_text::Language;
 use yew::{Callback, Html, Properties, component, html};
 
 use super::{draw_icon, icon::icon_button};

@@ -1,6 +1,7 @@
 //! Shows something that has to be loaded or computed first.
 
-use quorum_scene::{Text, i18n::say};
+use quorum_kernel::Text;
+use quorum_text::say;
 use yew::{Html, html};
 
 use crate::platform::Loaded;

@@ -5,7 +5,8 @@ use std::rc::Rc;
 use quorum_kernel::{CompactSort, Text};
 use quorum_lesson::{BoardRun, PreparedRun};
 use quorum_protocol_list::{board_of, protocols};
-use quorum_scene::{ProtocolView, i18n::say};
+use quorum_scene::ProtocolView;
+use quorum_text::say;
 use yew::{Callback, Event, Html, Properties, component, html, use_force_update, use_state};
 
 use crate::{

@@ -1,7 +1,7 @@
 //! The bar and the Share dialog that a run has, both on a game's board and with the clock.
 
 use quorum_kernel::Text;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Callback, Html, html};
 
 use super::{CopyField, FilePicker, Modal, draw_icon, embed_code, link_field};

@@ -1,7 +1,7 @@
 //! Messages that stay until the reader dismisses them.
 
 use quorum_kernel::Text;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Callback, Html, html};
 
 use super::draw_icon;

@@ -1,6 +1,7 @@
 //! Waits for code that's downloaded on demand, and offers to try again if that fails.
 
-use quorum_scene::{Text, i18n::say};
+use quorum_kernel::Text;
+use quorum_text::say;
 use yew::{Callback, Html, Properties, component, html, use_state};
 
 use crate::{

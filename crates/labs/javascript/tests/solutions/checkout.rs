@@ -1,7 +1,7 @@
 //! Typical mistakes in an order service. Each fails a named test in a short run, with a message that says what happened.
 
 use quorum_javascript::Judge;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 use super::{Part, SHOP, for_each};
 

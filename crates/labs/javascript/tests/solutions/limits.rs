@@ -1,8 +1,8 @@
 //! Servers that only cope with a few waiting clients, requests, attempts or tame strings. A model wrote these bugs.
 
 use quorum_javascript::Judge;
-use quorum_scene::i18n::say;
 use quorum_sim::Recording;
+use quorum_text::say;
 
 use super::{ELECTION, JOB, LOCK, LOG, PARTS, PAXOS, Part, SHOP, STORE, for_each};
 

@@ -1,8 +1,8 @@
 //! Bugs that need a long run or a late answer to a read, and correct designs that a long run must not reject.
 
 use quorum_javascript::{Failure, Judge};
-use quorum_scene::i18n::say;
 use quorum_sim::Recording;
+use quorum_text::say;
 
 use super::{ELECTION, LOCK, LOG, PAXOS, Part, STORE, for_each};
 

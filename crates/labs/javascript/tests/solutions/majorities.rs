@@ -2,8 +2,8 @@
 
 use quorum_javascript::{Assignment, Failure, JavaScript, Judge};
 use quorum_kernel::hex;
-use quorum_scene::i18n::say;
 use quorum_sim::{ProtocolInfo, Recording};
+use quorum_text::say;
 
 use super::{ELECTION, LOG, PAXOS, Part, for_each};
 

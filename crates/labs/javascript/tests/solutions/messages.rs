@@ -1,6 +1,6 @@
 //! A failure says what has happened in its run.
 
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 use super::{JOB, LOCK, PAXOS, Part, STORE};
 

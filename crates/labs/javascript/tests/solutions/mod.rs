@@ -12,7 +12,7 @@ use std::{collections::BTreeSet, fs, path::Path, sync::Mutex, thread};
 
 use quorum_javascript::{Assignment, Failure, Judge};
 use quorum_kernel::Contract;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 /// A step of a lab.
 #[derive(Clone, Copy)]

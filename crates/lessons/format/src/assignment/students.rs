@@ -1,6 +1,6 @@
 //! The file for students: the key without its answers, packed like a link so that a text editor can't change its terms.
 
-use quorum_board::{Game, format::Level};
+use quorum_game::{Game, format::Level};
 use serde_json::{Value, json};
 
 use super::{remove, steps_of};

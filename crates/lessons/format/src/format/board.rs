@@ -1,8 +1,8 @@
-//! The steps of a lesson that's played on the board. `quorum-board` has their fields, and plays them.
+//! The steps of a lesson that's played on the board. `quorum-game` has their fields, and plays them.
 
 use std::sync::Arc;
 
-use quorum_board::{
+use quorum_game::{
     Game, RULES_MAX,
     format::{BoardStep, Challenge, Level, LevelCluster, Milestone, RuleTable, Verbs},
 };

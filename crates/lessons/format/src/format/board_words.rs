@@ -1,6 +1,6 @@
 //! The text that a step on the board needs.
 
-use quorum_board::format::BoardStep;
+use quorum_game::format::BoardStep;
 
 use crate::prose::ExpectedSection;
 

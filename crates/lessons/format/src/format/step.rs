@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use quorum_board::format::{self as board, BoardStep};
+use quorum_game::format::{self as board, BoardStep};
 use quorum_kernel::{Contract, Fault};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::MapAccess, ser};
 

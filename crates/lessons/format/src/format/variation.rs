@@ -1,6 +1,6 @@
 //! Variations of a step. Each student gets one, which turns a lesson into a problem set.
 
-use quorum_board::format::{BoardStep, Level};
+use quorum_game::format::{BoardStep, Level};
 use quorum_kernel::{Text, digest};
 
 use super::{Lesson, LessonFault, PlantedBug, Repair, Step, StepTask, Variation};

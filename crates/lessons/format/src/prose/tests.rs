@@ -1,6 +1,6 @@
 //! Reads whole Markdown files, and checks the errors that authors can get.
 
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 use super::*;
 

@@ -1,6 +1,6 @@
 //! Works out what follows from a change to a level on the board.
 
-use quorum_board::{AnyBoard, Fault, Game, format::Level};
+use quorum_game::{AnyBoard, Fault, Game, format::Level};
 use quorum_lesson::author::Work;
 use serde_json::{Value, json};
 

@@ -1,11 +1,11 @@
 //! PBFT on the board. The learner plays a lying primary by choosing which twin's proposal each replica hears. n1's twin is
 //! drawn as the person c3, because a board has no room for a fifth server.
 
-use quorum_board::{
+use quorum_common::machine::{Answer, Command};
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };
-use quorum_common::machine::{Answer, Command};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::{

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use quorum_board::{
+use quorum_common::machine::{Answer, Command};
+use quorum_game::{
     Playable,
     table::{Cell, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token},
 };
-use quorum_common::machine::{Answer, Command};
 use quorum_kernel::{NodeId, TraceEvent, World, inspect::Item, text};
 
 use super::{Client, Config, Message, Operation, Pbft, State, message::Proposal, picture};

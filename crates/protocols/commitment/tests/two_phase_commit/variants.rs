@@ -1,7 +1,7 @@
 //! What the standard tests don't show about the buggy variants. `violations/` has a run for each that breaks safety.
 
-use quorum_board::Playable;
 use quorum_commitment::two_phase_commit::TwoPhaseCommit;
+use quorum_game::Playable;
 use quorum_sim::Scenario;
 use quorum_testing::timed::Cluster;
 

@@ -1,7 +1,7 @@
 //! The data types on the board: what their letters say, and how phones explain a merge. Levels turn `syncs` off, so
 //! that the learner chooses who sends a copy to whom.
 
-use quorum_board::{
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };

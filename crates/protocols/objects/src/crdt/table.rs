@@ -1,7 +1,7 @@
 //! The data types on the board: each person's cart with its dots, the dots that they know were removed, and their sign
 //! and stock if those are in use.
 
-use quorum_board::table::{Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
+use quorum_game::table::{Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
 use super::{

@@ -1,6 +1,6 @@
 //! Remote calls on the board: a customer with a wallet, and a shop with its sales and the orders that it remembers.
 
-use quorum_board::{
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Column, Exhibit, Mood, Person, Remark, Shelf, ShelfForm, Table, Token, Wording},
 };

@@ -1,6 +1,6 @@
 //! The board of a chat website. Its keys are people's IDs, and the last client is the web server that all of them share.
 
-use quorum_board::{
+use quorum_game::{
     Event,
     table::{Column, Exhibit, Mood, Person, Remark, Shelf, ShelfForm, Table, Wording},
 };

@@ -1,6 +1,6 @@
 //! The cache on the board: what its letters say, and what the nodes say about them. Queries take no moves there.
 
-use quorum_board::{
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };

@@ -1,7 +1,7 @@
 //! The cache as a picture: a price in the database, its copy in the cache, and what each person's app holds.
 
-use quorum_board::table::{self, Column, Exhibit, Mood, Person, Shelf, ShelfForm, Table};
 use quorum_common::picture::stored;
+use quorum_game::table::{self, Column, Exhibit, Mood, Person, Shelf, ShelfForm, Table};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
 use super::{CACHE, Cache, DATABASE, Message, Row, Token, Visit, Write, picture, spec, web::Phase};

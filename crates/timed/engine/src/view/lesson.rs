@@ -2,7 +2,7 @@
 
 use quorum_kernel::Text;
 use quorum_lesson::{BudgetItem, Mode};
-use quorum_play::{BreakProgress, BudgetLine, Miss, Player, PuzzleState, StepProgress, Task};
+use quorum_lesson_runner::{BreakProgress, BudgetLine, Miss, Player, PuzzleState, StepProgress, Task};
 use quorum_sim::{History, Label};
 
 use crate::{

@@ -6,9 +6,9 @@ mod database;
 use std::collections::BTreeSet;
 
 use database::{Isolation, Random, Workload};
-use quorum_files::history::{judge_transactions, read_transactions};
+use quorum_history_import::{judge_transactions, read_transactions};
 use quorum_isolation::{Anomaly, History, Level, Step, Verdict};
-use quorum_scene::i18n::say;
+use quorum_text::say;
 
 /// In the order of [`Level::ALL`].
 const DATABASES: [Isolation; 4] =

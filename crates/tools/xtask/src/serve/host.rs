@@ -13,7 +13,7 @@ use std::time::SystemTime;
 /// The path at which `reload.js` asks for progress.
 const PROGRESS_PATH: &str = "/serve-progress";
 /// The name under which requests wait for the pages with text.
-pub const WRITER: &str = "quorum-pages";
+pub const WRITER: &str = "quorum-static-html";
 
 /// The site that's served, and the progress of its programs.
 pub struct Host {

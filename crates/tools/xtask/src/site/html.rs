@@ -25,13 +25,13 @@ pub struct Contents {
 }
 
 impl Contents {
-    /// Only the start page, without any text. It can show every lesson, and needs no `quorum-pages`.
+    /// Only the start page, without any text. It can show every lesson, and needs no `quorum-static-html`.
     pub fn plain() -> Self {
         let start_page = json!({ "path": "", "head": TITLE, "files": [] });
         Self { pages: vec![start_page], chapters: BTreeMap::new() }
     }
 
-    /// Builds `quorum-pages` while `compile` runs, and then reads the files.
+    /// Builds `quorum-static-html` while `compile` runs, and then reads the files.
     pub fn read_during<T>(project: &Project, compile: impl FnOnce() -> Result<T>) -> Result<(T, Self)> {
         std::thread::scope(|scope| {
             let pages = scope.spawn(|| project.build_pages());
@@ -44,7 +44,7 @@ impl Contents {
     /// Reads the files as they are now. The program has to be [built](Project::build_pages).
     pub fn read(project: &Project) -> Result<Self> {
         let run = |arguments: &[&str]| {
-            let output = project.helper("quorum-pages").args(arguments).env("RUST_BACKTRACE", "0").output()?;
+            let output = project.helper("quorum-static-html").args(arguments).env("RUST_BACKTRACE", "0").output()?;
             let why = String::from_utf8_lossy(&output.stderr);
             ensure!(output.status.success(), "{}", why.trim().trim_start_matches("Error: "));
             Ok(output.stdout)

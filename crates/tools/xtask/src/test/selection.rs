@@ -191,7 +191,7 @@ impl Selection {
         let users = users_of(project, owner);
         let tests_with_it = |package: &&Package| package.test_dependencies.iter().any(|name| users.contains(name));
         self.packages.extend(project.packages.iter().filter(tests_with_it).map(|package| package.name.clone()));
-        if ["quorum-web", "quorum-engine", "quorum-e2e"].iter().any(|name| users.contains(*name)) {
+        if ["quorum-web", "quorum-timed-worker", "quorum-e2e"].iter().any(|name| users.contains(*name)) {
             self.lessons.insert(FIRST_LESSON.to_owned());
         }
         let family = owner.name.trim_start_matches("quorum-").trim_start_matches("engine-");
@@ -282,7 +282,7 @@ mod tests {
     #[test]
     fn a_text_selects_the_tests_of_texts_and_no_dependents() {
         let selection = select("crates/text/catalog/locales/en.ftl");
-        assert_eq!(names(&selection.packages), ["quorum-scene"]);
+        assert_eq!(names(&selection.packages), ["quorum-text"]);
         assert!(selection.native[ENGINE].contains("catalog::"), "{selection:?}");
     }
 

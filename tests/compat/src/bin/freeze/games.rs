@@ -2,11 +2,11 @@
 
 use std::{collections::BTreeMap, fs};
 
-use quorum_board::{
+use quorum_compat::{Check, game_of, open_game, repository, site_lesson};
+use quorum_game::{
     AnyBoard, Game, Press, Solution,
     screen::{Saved, Task},
 };
-use quorum_compat::{Check, game_of, open_game, repository, site_lesson};
 use quorum_lesson::{BoardRun, HandIn, Lesson, PreparedRun, Question, SavedProgress, StepWork};
 use quorum_sim::link::pack;
 use serde_json::json;

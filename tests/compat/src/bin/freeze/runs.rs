@@ -3,7 +3,6 @@
 use std::{env, fs};
 
 use quorum_compat::Check;
-use quorum_scene::i18n;
 use quorum_sim::Scenario;
 use serde_json::json;
 
@@ -15,7 +14,7 @@ use crate::{
 pub fn protocol(freezer: &mut Freezer, id: &str) {
     let info = quorum_protocols::jobs().protocol(id).expect("a registered protocol").info;
     let (mut scenario, requests) = (Scenario::with_id(id, &(info.default_choice)(), 42), (info.sample_requests)());
-    let legend = (info.legend)().iter().map(|(_, name)| i18n::say(name)).collect();
+    let legend = (info.legend)().iter().map(|(_, name)| quorum_text::say(name)).collect();
     let node = if scenario.servers == 0 { "c2" } else { "n1" };
     let invoke = |ms: u32, nth: usize| format!("{ms}ms invoke c1 {}", requests[nth % requests.len()]);
     let calm = vec![invoke(0, 0), invoke(600, 1)];

@@ -4,7 +4,7 @@ use std::{fs, path::PathBuf};
 
 use quorum_compat::{Release, SOLVED, VIOLATIONS, repository, site_lesson};
 use quorum_lesson::{HandIn, Lesson, StepWork};
-use quorum_play::{BoundLesson, play};
+use quorum_lesson_runner::{BoundLesson, play};
 use quorum_sim::Recording;
 use serde_json::{Value, json};
 

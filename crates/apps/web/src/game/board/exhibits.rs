@@ -1,8 +1,8 @@
 //! The parts of a node's state that have a picture of their own: a key, coins, a score, an epoch, a phase.
 
-use quorum_board::table::{Exhibit, Lease, Mood};
+use quorum_game::table::{Exhibit, Lease, Mood};
 use quorum_kernel::{NodeId, Text};
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Html, classes, html};
 
 use crate::{

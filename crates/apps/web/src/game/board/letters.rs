@@ -1,8 +1,8 @@
 //! The letters that wait in front of their receivers.
 
-use quorum_board::frame::{Letter, Offer, Place, Verb};
+use quorum_game::frame::{Letter, Offer, Place, Verb};
 use quorum_kernel::NodeId;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Html, classes, html};
 
 use super::moves::Moves;

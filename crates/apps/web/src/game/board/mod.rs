@@ -10,14 +10,14 @@ mod table;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use quorum_board::{
+use quorum_game::{
     Press, Screen,
     frame::{Frame, Place, Verb},
     screen::{Advice, Replay, Stage, Task},
     table::Table,
 };
 use quorum_kernel::NodeId;
-use quorum_scene::i18n::{name, say};
+use quorum_text::{name, say};
 use yew::{
     Callback, Html, NodeRef, Properties, classes, component, hook, html, use_effect_with, use_mut_ref, use_node_ref,
     use_state,

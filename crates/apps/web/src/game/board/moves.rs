@@ -1,11 +1,11 @@
 //! The buttons of moves. Each is drawn on the thing that it applies to.
 
-use quorum_board::{
+use quorum_game::{
     Press,
     frame::{Frame, Offer, Place, Verb},
 };
 use quorum_kernel::NodeId;
-use quorum_scene::i18n::{name, say};
+use quorum_text::{name, say};
 use yew::{Callback, Html, classes, html};
 
 use super::places::Places;

@@ -1,6 +1,6 @@
 //! Where letters wait. Each keeps its place, so that no other one slides under the thumb when it's delivered.
 
-use quorum_board::frame::Letter;
+use quorum_game::frame::Letter;
 use quorum_kernel::NodeId;
 
 /// A place in front of a node.

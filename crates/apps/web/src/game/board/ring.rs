@@ -1,12 +1,12 @@
 //! A ring of keys in their owners' colors. When it's drawn large, the servers are around it.
 
 use js_sys::Math;
-use quorum_board::{
+use quorum_game::{
     frame::Place,
     table::{Ring, RingServer},
 };
 use quorum_kernel::{CompactSort, NodeId};
-use quorum_scene::i18n::name;
+use quorum_text::name;
 use yew::{Html, classes, html};
 
 use super::moves::Moves;
@@ -43,7 +43,7 @@ pub fn large(ring: &Ring, moves: &Moves<'_>) -> Html {
         let content = html! {
             <>
                 <b>{ name(&node) }</b><span class="load">{ amount }</span>
-                <>{ for offer.map(|offer| html! { <small>{ quorum_scene::i18n::say(&offer.words) }</small> }) }</>
+                <>{ for offer.map(|offer| html! { <small>{ quorum_text::say(&offer.words) }</small> }) }</>
             </>
         };
         let class = classes!(

@@ -1,11 +1,11 @@
 //! The people and the servers. The servers are columns, and their rows line up.
 
-use quorum_board::{
+use quorum_game::{
     frame::{Frame, Place},
     table::{Cell, CellState, Column, Person, Remark, Row, Token},
 };
 use quorum_kernel::NodeId;
-use quorum_scene::i18n::{name, say};
+use quorum_text::{name, say};
 use yew::{Html, classes, html};
 
 use super::{exhibits::exhibit, letters::inbox, moves::Moves, ring::owner_class};

@@ -1,6 +1,6 @@
 //! The bar above the sandbox by hand.
 
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html, html};
 

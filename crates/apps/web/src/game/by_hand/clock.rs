@@ -1,6 +1,6 @@
 //! Continues a run from the board in the sandbox with the clock.
 
-use quorum_board::{Reply, Request};
+use quorum_game::{Reply, Request};
 use quorum_kernel::Text;
 use quorum_lesson::BoardRun;
 use quorum_scene::Recording;

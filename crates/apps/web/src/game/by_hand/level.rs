@@ -2,7 +2,7 @@
 
 use std::{cell::RefCell, rc::Rc};
 
-use quorum_board::{
+use quorum_game::{
     Appraisal, MOVES_MAX, Reply, Request, STATES_MAX, Screen, Solution,
     format::{Level, Verbs},
 };

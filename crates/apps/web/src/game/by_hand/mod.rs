@@ -11,10 +11,10 @@ mod verbs;
 
 use std::rc::Rc;
 
-use quorum_board::{Game, Press, Request, Screen, format::Level};
+use quorum_game::{Game, Press, Request, Screen, format::Level};
 use quorum_kernel::Text;
 use quorum_lesson::BoardRun;
-use quorum_scene::i18n::{Language, say};
+use quorum_text::{Language, say};
 use yew::{Callback, Html, Properties, classes, component, html, use_memo, use_mut_ref, use_state, use_state_eq};
 
 use self::{

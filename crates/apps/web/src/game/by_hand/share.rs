@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use quorum_board::{Request, Screen, format::Level};
+use quorum_game::{Request, Screen, format::Level};
 use quorum_kernel::Text;
 use quorum_lesson::BoardRun;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use wasm_bindgen_futures::JsFuture;
 use yew::{Callback, Html, Properties, component, html, use_state};
 

@@ -1,6 +1,6 @@
 //! The game's rules. Each blank can get another option, and the same moves are then made under it.
 
-use quorum_board::{Press, Screen, format::SheetRule};
+use quorum_game::{Press, Screen, format::SheetRule};
 use yew::{Callback, Html, UseStateHandle, classes, html};
 
 use super::state::OpenRun;

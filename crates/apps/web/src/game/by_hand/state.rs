@@ -2,7 +2,7 @@
 
 use std::{cell::RefCell, rc::Rc};
 
-use quorum_board::{Game, MOVES_MAX};
+use quorum_game::{Game, MOVES_MAX};
 use quorum_kernel::Text;
 use quorum_lesson::BoardRun;
 use yew::{Callback, UseForceUpdateHandle, hook, use_force_update, use_memo};

@@ -1,6 +1,6 @@
 //! Chooses the verbs: those that the sandbox has buttons for, and those of a level with their budgets.
 
-use quorum_board::Screen;
+use quorum_game::Screen;
 use yew::{Event, Html, html};
 
 use super::state::OpenRun;

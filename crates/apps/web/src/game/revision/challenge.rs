@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_board::{Opening, Request, Screen, screen::Saved};
+use quorum_game::{Opening, Request, Screen, screen::Saved};
 use quorum_kernel::Text;
 use yew::{Html, Properties, component, html};
 

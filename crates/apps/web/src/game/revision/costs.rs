@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use quorum_board::{Opening, Request, screen::Saved, trace::Trace};
+use quorum_diagrams::Sequence;
+use quorum_game::{Opening, Request, screen::Saved, trace::Trace};
 use quorum_kernel::Text;
 use quorum_lesson::{CostedRun, Lesson, Operation};
-use quorum_scene::Sequence;
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use super::diagram;

@@ -1,15 +1,13 @@
 //! Draws a sequence diagram. It's a grid with two columns per lane, so that a lane's line is between them.
 
-use quorum_board::{
+use quorum_diagrams::{Held, Holdings, Sequence, SequenceRow, formal_name};
+use quorum_game::{
     frame::{Place, Verb},
     table::{Mood, Table, Token},
     trace::{SentLetter, Trace},
 };
 use quorum_kernel::{NodeId, Text};
-use quorum_scene::{
-    Held, Holdings, Sequence, SequenceRow, formal_name,
-    i18n::{name, say},
-};
+use quorum_text::{name, say};
 use yew::{Html, classes, html};
 
 use crate::{

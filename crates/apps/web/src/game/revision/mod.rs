@@ -11,7 +11,7 @@ mod storyboard;
 
 use std::rc::Rc;
 
-use quorum_board::{
+use quorum_game::{
     Opening, Request, Screen,
     screen::{Saved, Task},
 };

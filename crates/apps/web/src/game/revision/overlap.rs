@@ -2,7 +2,7 @@
 
 use quorum_kernel::Arg;
 use quorum_lesson::{Overlap, prose::plain};
-use quorum_scene::i18n::name;
+use quorum_text::name;
 use yew::{Html, Properties, classes, component, html, use_state};
 
 use crate::{

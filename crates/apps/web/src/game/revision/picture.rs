@@ -1,7 +1,7 @@
 //! The button that saves the page's `.keepsake` as a picture.
 
 use quorum_kernel::Text;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use wasm_bindgen_futures::JsFuture;
 use yew::{Html, Properties, component, html, use_state};
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_board::{Game, Opening, Request, format::SheetRule, screen::Saved, trace::Trace};
+use quorum_game::{Game, Opening, Request, format::SheetRule, screen::Saved, trace::Trace};
 use quorum_kernel::Text;
 use quorum_lesson::{HandIn, Revision, SavedProgress, prose::REVISION_SECTION};
 use yew::{Callback, Html, Properties, component, html};

@@ -1,16 +1,14 @@
 //! Draws a win as a table, with a column for each server and a row for each moment. A row has all values, but a
 //! term or an exhibit only where it changes.
 
-use quorum_board::{
+use quorum_diagrams::{Holdings, Moment, SequenceRow};
+use quorum_game::{
     frame::Verb,
     table::{Mood, Remark, Table},
     trace::Trace,
 };
 use quorum_kernel::{Arg, NodeId, Text};
-use quorum_scene::{
-    Holdings, Moment, SequenceRow,
-    i18n::{name, say},
-};
+use quorum_text::{name, say};
 use yew::{Html, classes, html};
 
 use super::diagram::{damage, each_world, event_words, holdings, letter_name, portrait};

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Arg, Text};
 use quorum_lesson::Summary;
-use quorum_scene::i18n::{ENGLISH, say};
+use quorum_text::{ENGLISH, say};
 use yew::{
     Callback, Html, NodeRef, Properties, UseStateHandle, classes, component, html, use_effect_with, use_node_ref,
     use_state,

@@ -2,7 +2,7 @@
 
 use quorum_kernel::Text;
 use quorum_lesson::{Station, Track};
-use quorum_scene::i18n::known;
+use quorum_text::known;
 use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_state};
 
 use super::{

@@ -1,8 +1,8 @@
 //! Finds the keys of assignments among the files that are opened.
 
+use quorum_gradebook::is_upload;
 use quorum_kernel::Text;
 use quorum_lesson::Lesson;
-use quorum_scene::is_upload;
 
 use crate::{
     files::{LessonFiles, read_key},

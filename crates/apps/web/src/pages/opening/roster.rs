@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use quorum_gradebook::is_upload;
 use quorum_kernel::{Arg, Text};
-use quorum_scene::is_upload;
 
 use super::file_content::{is_hand_in, is_zip};
 use crate::{

@@ -7,7 +7,7 @@ use quorum_lesson::{
     Bundle,
     author::{Answer, Predicate, Work},
 };
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Callback, Html, Properties, component, html, use_memo, use_mut_ref, use_state_eq};
 
 use super::{

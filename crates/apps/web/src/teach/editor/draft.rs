@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use quorum_kernel::CompactCollect;
 use quorum_lesson::{BYTES_MAX, Bundle, FORMAT, Lesson, is_id};
-use quorum_scene::{Scenario, i18n::ENGLISH};
+use quorum_scene::Scenario;
+use quorum_text::ENGLISH;
 use serde_json::{Value, json};
 
 use super::markdown::{Markdown, Spot};

@@ -1,6 +1,6 @@
 //! Changes to a game's steps. A repair decides the rules of all later steps, so moving one would change those too.
 
-use quorum_board::{
+use quorum_game::{
     Game,
     format::{BoardStep, Level},
 };

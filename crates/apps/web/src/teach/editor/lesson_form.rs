@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Members, NodeId, Text};
 use quorum_lesson::{PICTURES, author::Choices, prose::END_SECTION};
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 use yew::{Html, html};
 

@@ -1,6 +1,6 @@
 //! Turns a position from the sandbox into a level, in a lesson of its own or in a draft.
 
-use quorum_board::format::{Level, Sheet, SheetRule};
+use quorum_game::format::{Level, Sheet, SheetRule};
 use quorum_kernel::{CompactCollect, CompactSort, Text};
 use quorum_lesson::{BoardRun, Bundle, FORMAT, Lesson};
 use serde_json::{Value, json};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_board::{
+use quorum_game::{
     Game, Request,
     format::{SheetRule, Verbs},
 };

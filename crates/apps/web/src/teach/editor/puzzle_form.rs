@@ -5,7 +5,7 @@ use quorum_lesson::{
     BudgetItem,
     author::{Choices, Goal, Work},
 };
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use serde_json::{Value, json};
 use yew::{Html, html};
 

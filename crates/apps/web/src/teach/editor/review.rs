@@ -3,10 +3,7 @@
 use quorum_kernel::{Arg, Text};
 use quorum_lesson::{PuzzleReport, TimedMove, ToolRequest};
 use quorum_protocol_list::listing;
-use quorum_scene::{
-    check_texts,
-    i18n::{ENGLISH, say, time},
-};
+use quorum_text::{ENGLISH, check_texts, say, time};
 use yew::{Html, hook, html};
 
 use super::{draft::Draft, markdown::Spot, state::Editor, words::action_words};

@@ -7,7 +7,8 @@ use quorum_lesson::{
     Bundle, CapturedStep, Lesson, Step, ToolRequest,
     author::{Answer, Work},
 };
-use quorum_scene::{Recording, Scenario, i18n::Language};
+use quorum_scene::{Recording, Scenario};
+use quorum_text::Language;
 use yew::{Callback, Html, Properties, component, html, use_force_update, use_state, use_state_eq};
 
 use super::{
@@ -177,7 +178,7 @@ pub fn DraftList(props: &DraftListProps) -> Html {
             <li key={draft.id()} data-draft={draft.id().to_owned()}>
                 <a {href}>{ if title.is_empty() { draft.id() } else { &title } }</a>
                 <a class="btn" data-action="open-draft" href={Route::Lesson(draft.id().to_owned()).href()}>{ t!("editor-open") }</a>
-                { download_button("download-lesson", t!("teach-with-solutions"), format!("{}.json", quorum_scene::file_stem(draft.id(), &title)), draft.bundle().single_file()) }
+                { download_button("download-lesson", t!("teach-with-solutions"), format!("{}.json", quorum_gradebook::file_stem(draft.id(), &title)), draft.bundle().single_file()) }
                 <button class="btn quiet" data-action="delete-draft" onclick={delete}>{ t!("editor-delete") }</button>
             </li>
         }

@@ -2,7 +2,7 @@
 
 use quorum_kernel::Text;
 use quorum_lesson::author::Choices;
-use quorum_scene::i18n::{known, say};
+use quorum_text::{known, say};
 use serde_json::{Value, json};
 use yew::{Html, html};
 

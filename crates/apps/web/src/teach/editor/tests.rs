@@ -223,6 +223,6 @@ fn the_finale_still_refutes_the_options_of_a_repair_that_was_removed() {
     [6, 1].into_iter().for_each(|step| apply(&mut draft, &[], |draft| draft.remove(step)));
     assert_eq!(draft.game().expect("a game").rules()[1].since.as_deref(), Some("split-vote"));
     let finale = (0..draft.step_count()).find(|step| draft.kind(*step) == "sheet").expect("a finale");
-    let board = quorum_board::AnyBoard::of::<quorum_raft::raft::Raft>();
+    let board = quorum_game::AnyBoard::of::<quorum_raft::raft::Raft>();
     assert_eq!(draft.game().expect("a game").check(board, finale), Ok(()));
 }

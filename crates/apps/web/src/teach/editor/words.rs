@@ -7,11 +7,9 @@ use quorum_lesson::{
     prose::Names,
 };
 use quorum_protocol_list::listing;
-use quorum_scene::{
-    Scenario,
-    i18n::{known, name, say, with_names},
-    stage_words::with_node_names,
-};
+use quorum_scene::Scenario;
+use quorum_text::{known, name, say, with_names};
+use quorum_timed_words::stage_words::with_node_names;
 use serde_json::{Value, json};
 
 use super::{draft::Draft, markdown::Spot};

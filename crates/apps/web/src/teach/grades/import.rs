@@ -1,6 +1,7 @@
 //! What the grading page says about the roster, and about the file for Canvas or Moodle.
 
-use quorum_scene::{Assignment, Import, Roster, i18n::say};
+use quorum_gradebook::{Assignment, Import, Roster};
+use quorum_text::say;
 use yew::{Callback, Html, html};
 
 use crate::platform::field_value;

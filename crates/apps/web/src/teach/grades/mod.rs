@@ -9,13 +9,13 @@ mod work;
 
 use std::{cell::RefCell, rc::Rc};
 
+use quorum_gradebook::{
+    Gradebook, GradedFile, Import, absent_students, edition_of, editions_of, most_common_lesson,
+    refuse_classmates_files, step_title, with_titles,
+};
 use quorum_kernel::Text;
 use quorum_lesson::{Grade, HandIn, Lesson, Step, StepGrade, ToolRequest};
-use quorum_scene::{
-    Gradebook, GradedFile, Import, absent_students, edition_of, editions_of,
-    i18n::{Language, say},
-    most_common_lesson, refuse_classmates_files, step_title, with_titles,
-};
+use quorum_text::{Language, say};
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state};
 
 use crate::{

@@ -3,16 +3,14 @@
 //! Single facts come from the node's own fields, in the words of its protocol. Logs, tables, votes and leases come from
 //! the protocol's picture.
 
-use quorum_board::table::ShelfForm;
+use quorum_game::table::ShelfForm;
 use quorum_kernel::{
     NodeId, Text,
     inspect::{self, Arrangement, Item, Picture, Slot},
 };
-use quorum_scene::{
-    CardsView, NodeStatus, NodeView, Scene, TaskView,
-    i18n::say,
-    stage_words::{Values, card_timer, fill, of_field, with_node_names},
-};
+use quorum_scene::{CardsView, NodeStatus, NodeView, Scene, TaskView};
+use quorum_text::say;
+use quorum_timed_words::stage_words::{Values, card_timer, fill, of_field, with_node_names};
 use yew::html;
 
 use super::drain::{Drain, Period};

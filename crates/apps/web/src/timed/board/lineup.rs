@@ -1,6 +1,6 @@
 //! The nodes next to a drawing that has no seats of its own, such as a ring or a chart.
 
-use quorum_board::table::Mood;
+use quorum_game::table::Mood;
 use quorum_kernel::NodeId;
 use quorum_scene::NodeStatus;
 use yew::{Classes, Html, html};

@@ -1,7 +1,9 @@
 //! The messages of a scene. Each waits in front of its receiver, and the one in the learner's hand is in the middle.
 
 use quorum_kernel::{CompactSort, NodeId};
-use quorum_scene::{Fate, FlightView, NodeStatus, Scene, i18n::name, stage_words};
+use quorum_scene::{Fate, FlightView, NodeStatus, Scene};
+use quorum_text::name;
+use quorum_timed_words::stage_words;
 use yew::{Callback, Html, classes, html};
 
 use super::{

@@ -1,11 +1,12 @@
 //! Turns the nodes of a scene into seats.
 
-use quorum_board::table::Mood;
+use quorum_game::table::Mood;
 use quorum_kernel::{
     Arg, NodeId,
     inspect::{FieldValue, Icon, Slot},
 };
-use quorum_scene::{NodeStatus, NodeView, Scene, TaskView, i18n::name};
+use quorum_scene::{NodeStatus, NodeView, Scene, TaskView};
+use quorum_text::name;
 use web_sys::HtmlElement;
 use yew::{Html, NodeRef, classes, html};
 

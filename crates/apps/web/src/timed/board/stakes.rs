@@ -1,9 +1,7 @@
 //! Draws what the people in a lesson care about, such as a wallet or a chat.
 
-use quorum_scene::{
-    Scene, StakeContent, StakeView,
-    i18n::{name, own_name},
-};
+use quorum_scene::{Scene, StakeContent, StakeView};
+use quorum_text::{name, own_name};
 use yew::{Html, classes, html};
 
 use crate::{

@@ -2,7 +2,8 @@
 //! Below them are the other possible actions, grouped by node. Rare ones are hidden until the reader asks for them.
 
 use quorum_kernel::{CompactSort, NodeId};
-use quorum_scene::{ActionView, Availability, i18n::say};
+use quorum_scene::{ActionView, Availability};
+use quorum_text::say;
 use yew::{Callback, Html, component, html, use_node_ref, use_state_eq};
 
 use super::events::{filter_field, tab_index};

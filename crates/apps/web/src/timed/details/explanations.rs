@@ -1,6 +1,7 @@
 //! Answers to questions about the run: why something happened, or whether a fault mattered.
 
-use quorum_scene::{CausalPastView, CauseView, Command, CounterfactualView, MomentView, i18n::say};
+use quorum_scene::{CausalPastView, CauseView, Command, CounterfactualView, MomentView};
+use quorum_text::say;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, NodeRef, classes, component, html, use_effect_with, use_mut_ref, use_node_ref};
 

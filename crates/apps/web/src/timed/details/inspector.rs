@@ -50,7 +50,7 @@ fn node_button(node: &NodeView, chosen: Option<NodeId>, on_inspect: &Callback<No
     html! {
         <button key={id.to_string()} data-inspect={id.to_string()} aria-pressed={(chosen == Some(id)).to_string()}
             aria-label={description.clone()} title={description} onclick={on_inspect.reform(move |_| id)}>
-            <span class={tone}>{ draw_icon(role_icon(node)) }</span>{ quorum_scene::i18n::name(&id) }
+            <span class={tone}>{ draw_icon(role_icon(node)) }</span>{ quorum_text::name(&id) }
         </button>
     }
 }

@@ -1,6 +1,7 @@
 //! What the run has cost.
 
-use quorum_scene::{CallCost, Meters, i18n::say};
+use quorum_scene::{CallCost, Meters};
+use quorum_text::say;
 use yew::{Html, html};
 
 /// Longer times are shown in seconds.

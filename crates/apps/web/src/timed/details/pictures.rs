@@ -1,7 +1,8 @@
 //! The buttons that save the stage as a picture or an animation. `www/share` draws them.
 
 use quorum_kernel::Text;
-use quorum_scene::{Command, Fate, Scene, i18n::say};
+use quorum_scene::{Command, Fate, Scene};
+use quorum_text::say;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::{Html, NodeRef, Properties, component, html, use_node_ref, use_state_eq};
 

@@ -1,6 +1,7 @@
 //! The protocol's properties, and whether they hold at the cursor.
 
-use quorum_scene::{PropertyMode, PropertyView, i18n::say};
+use quorum_scene::{PropertyMode, PropertyView};
+use quorum_text::say;
 use yew::{Callback, Html, html};
 
 use crate::{timed::search::mode_name, widgets::draw_icon};

@@ -1,7 +1,9 @@
 //! The protocol's rule sheet. The rules that the last event has followed light up, and lead to their code.
 
-use quorum_kernel::joined_ids;
-use quorum_scene::{EffectView, RuleView, SourceLine, Text, i18n::say, stage_words::with_node_names};
+use quorum_kernel::{Text, joined_ids};
+use quorum_scene::{EffectView, RuleView, SourceLine};
+use quorum_text::say;
+use quorum_timed_words::stage_words::with_node_names;
 use web_sys::Element;
 use yew::{Callback, Html, classes, component, html, use_effect_with, use_node_ref, use_state_eq};
 

@@ -1,7 +1,8 @@
 //! The dialog that shares a run as a link, an embed, a picture or a file, and opens files.
 
 use quorum_kernel::Text;
-use quorum_scene::{Recording, i18n::say};
+use quorum_scene::Recording;
+use quorum_text::say;
 use yew::{Callback, Html, Properties, component, html};
 
 use super::pictures::PictureButtons;

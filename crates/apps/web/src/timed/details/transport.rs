@@ -1,7 +1,7 @@
 //! Single events, the clock, the speed and the seed.
 
 use quorum_kernel::Text;
-use quorum_scene::{Command, Scene, i18n};
+use quorum_scene::{Command, Scene};
 use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
@@ -53,12 +53,12 @@ pub fn Transport(RunProps { session, scene }: &RunProps) -> Html {
 
 /// The virtual time, updated in every frame, and the position of the cursor.
 fn clock_face(scene: &Scene, painters: &mut Painters) -> Html {
-    let face = painters.text(|now_us| i18n::time(now_us as i64));
+    let face = painters.text(|now_us| quorum_text::time(now_us as i64));
     let clock = &scene.clock;
     let branch = scene.timeline.branches.iter().find(|branch| branch.id == clock.branch);
     let letter = branch.map_or("", |branch| &branch.letter);
     let place = if clock.event == clock.events { "clock-at-head" } else { "clock-within" };
-    let place = i18n::say(&Text::new(place).with("event", clock.event).with("events", clock.events));
+    let place = quorum_text::say(&Text::new(place).with("event", clock.event).with("events", clock.events));
     let where_text = t!("clock-on-branch", place = place, branch = letter);
     let last = scene.events.iter().find(|event| event.at_cursor);
     html! {

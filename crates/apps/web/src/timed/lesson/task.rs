@@ -1,7 +1,8 @@
 //! What a step's task says apart from its author's text: its controls, its budget and its search.
 
 use quorum_lesson::StepSearchResult;
-use quorum_scene::{BudgetView, LessonView, TaskView, i18n::say, search_job::allowed};
+use quorum_scene::{BudgetView, LessonView, TaskView, search_job::allowed};
+use quorum_text::say;
 use yew::{Callback, Html, html};
 
 use crate::timed::{run::allowed_actions_text, widgets::action_button};

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use quorum_lesson::StepWork;
-use quorum_scene::{Command, Recording, i18n::say};
+use quorum_scene::{Command, Recording};
+use quorum_text::say;
 use wasm_bindgen::{JsValue, closure::Closure};
 use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref};
 

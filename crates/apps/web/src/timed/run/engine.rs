@@ -100,14 +100,14 @@ impl EngineWorker {
 
 /// An engine without a worker, for tests.
 #[cfg(test)]
-pub struct RaftEngine(quorum_scene_engine::Engine);
+pub struct RaftEngine(quorum_timed_engine::Engine);
 
 #[cfg(test)]
 impl RaftEngine {
     pub fn new() -> Self {
         use quorum_kernel::Family;
-        quorum_scene::i18n::extend(&quorum_raft::Family::english().concat());
-        Self(quorum_scene_engine::Engine::of::<quorum_raft::Family>())
+        quorum_text::extend(&quorum_raft::Family::english().concat());
+        Self(quorum_timed_engine::Engine::of::<quorum_raft::Family>())
     }
 
     pub fn ask(&mut self, command: Command) -> Option<quorum_scene::Scene> {

@@ -2,10 +2,8 @@
 
 use quorum_kernel::inspect::{Field, FieldValue};
 use quorum_lesson::{CLOCK_BACK_MS, controls::Control};
-use quorum_scene::{
-    LinkView, NodeView,
-    i18n::{name, say},
-};
+use quorum_scene::{LinkView, NodeView};
+use quorum_text::{name, say};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StageAction {

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use quorum_scene::{Recording, Scenario, Scene, i18n::say};
+use quorum_scene::{Recording, Scenario, Scene};
+use quorum_text::say;
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_mut_ref, use_state_eq};
 

@@ -2,7 +2,9 @@
 
 use quorum_kernel::inspect::Picture;
 use quorum_lesson::BoardRun;
-use quorum_scene::{Command, i18n::say, stage_words::label};
+use quorum_scene::Command;
+use quorum_text::say;
+use quorum_timed_words::stage_words::label;
 use yew::{Html, InputEvent, html};
 
 use super::{

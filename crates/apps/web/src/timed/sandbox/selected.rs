@@ -1,7 +1,8 @@
 //! Everything that the reader can do to the selected card or letter. It takes the narrator's place.
 
 use quorum_kernel::NodeId;
-use quorum_scene::{Fate, FlightView, NodeStatus, NodeView, Scene, i18n::name};
+use quorum_scene::{Fate, FlightView, NodeStatus, NodeView, Scene};
+use quorum_text::name;
 use yew::{Callback, Event, Html, html};
 
 use super::{

@@ -1,7 +1,7 @@
 //! Asks what a move is meant for: which card, and then which of its ways.
 
 use quorum_kernel::NodeId;
-use quorum_scene::i18n::name;
+use quorum_text::name;
 use yew::{Callback, Html, html};
 
 use super::{

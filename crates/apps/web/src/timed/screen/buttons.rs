@@ -2,7 +2,8 @@
 
 use quorum_kernel::NodeId;
 use quorum_lesson::Part;
-use quorum_scene::{Command, FixStatus, PuzzleOutcome, TaskView, i18n::name};
+use quorum_scene::{Command, FixStatus, PuzzleOutcome, TaskView};
+use quorum_text::name;
 use yew::{Callback, Html, html};
 
 use super::{

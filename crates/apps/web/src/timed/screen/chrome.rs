@@ -1,6 +1,6 @@
 //! The parts around the frame that a lesson's screen and the sandbox share.
 
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Callback, ContextProvider, Html, classes, html};
 
 use crate::{

@@ -19,11 +19,12 @@ mod trial;
 
 use std::{cell::RefCell, rc::Rc};
 
+use quorum_kernel::Text;
 use quorum_lesson::{
     SavedProgress, Term,
     prose::{Block, Prose},
 };
-use quorum_scene::{Command, Text};
+use quorum_scene::Command;
 use yew::{
     Callback, Html, Properties, component, hook, html, use_effect_with, use_force_update, use_memo, use_node_ref,
     use_state_eq,

@@ -7,7 +7,8 @@ use quorum_lesson::{
     Lesson, Part,
     prose::{Block, Prose},
 };
-use quorum_scene::{Command, Scene, i18n::say};
+use quorum_scene::{Command, Scene};
+use quorum_text::say;
 use yew::{Callback, Html, NodeRef, Properties};
 
 use super::{

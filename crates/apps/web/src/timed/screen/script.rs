@@ -7,11 +7,9 @@ use quorum_lesson::{
     Step, StepTask,
     prose::{Block, Choice, Inline, Prose, Section},
 };
-use quorum_scene::{
-    Caption, Fate, FlightView, LessonView, PuzzleOutcome, PuzzleView, Scene, TaskView,
-    i18n::say,
-    stage_words::{of_letter, with_node_names},
-};
+use quorum_scene::{Caption, Fate, FlightView, LessonView, PuzzleOutcome, PuzzleView, Scene, TaskView};
+use quorum_text::say;
+use quorum_timed_words::stage_words::{of_letter, with_node_names};
 
 use crate::{
     files::pressed_button,

@@ -7,7 +7,8 @@ use quorum_kernel::{
     inspect::{Arrangement, Picture},
 };
 use quorum_lesson::views::{PICTURE, PLAY_MODULO, PLAY_POINTS, PLAY_RING, RING};
-use quorum_scene::{Command, Scene, ViewBody, i18n::say};
+use quorum_scene::{Command, Scene, ViewBody};
+use quorum_text::say;
 use yew::{
     Callback, Html, Properties, classes, component, hook, html, use_effect_with, use_force_update, use_memo,
     use_mut_ref,

@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, rc::Rc};
 
 use quorum_kernel::{NodeId, Text};
 use quorum_lesson::author::{Argument, Predicate};
-use quorum_scene::i18n::ENGLISH;
+use quorum_text::ENGLISH;
 use serde_json::{Value, json};
 use yew::{Callback, Html, InputEvent, html};
 

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use quorum_kernel::{Fault, NodeId, Text};
 use quorum_scene::{
     Command, Limits, PropertyMode, Recording, Scene,
-    i18n::say,
     search_job::{SearchJob, allowed},
 };
+use quorum_text::say;
 use web_sys::HtmlInputElement;
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, TargetCast, UseStateHandle, component, html,

@@ -3,9 +3,9 @@
 use quorum_kernel::Text;
 use quorum_scene::{
     Limit, PropertyView, Scene,
-    i18n::say,
     search_job::{FoundViolation, SearchJob, SearchProgress, SearchResult},
 };
+use quorum_text::say;
 use web_sys::{HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::{Html, Properties, classes, component, html, use_effect_with, use_node_ref};
 

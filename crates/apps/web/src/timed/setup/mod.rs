@@ -8,7 +8,8 @@ pub use variants::variant_choosers;
 use form::{Field, Form, PRESETS};
 use quorum_kernel::{Setting, Text};
 use quorum_protocol_list::{IDS, listing, protocols};
-use quorum_scene::{Link, Scenario, SettingView, i18n::say};
+use quorum_scene::{Link, Scenario, SettingView};
+use quorum_text::say;
 use web_sys::HtmlInputElement;
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, TargetCast, UseStateHandle, component, hook,

@@ -2,7 +2,7 @@
 
 use quorum_kernel::joined_ids;
 use quorum_protocol_list::listing;
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Callback, Event, Html, html};
 
 use crate::{platform::field_value, timed::run::join_variants};

@@ -1,7 +1,8 @@
 //! The charts and dials below the stage of a run under load.
 
 use quorum_kernel::inspect::Dial;
-use quorum_scene::{LoadView, Trend, TrendLine, i18n::say};
+use quorum_scene::{LoadView, Trend, TrendLine};
+use quorum_text::say;
 use yew::{Callback, Event, Html, InputEvent, Properties, classes, component, html, use_state_eq};
 
 use crate::{

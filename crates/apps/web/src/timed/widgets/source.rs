@@ -2,14 +2,14 @@
 
 use std::{collections::BTreeMap, ops::Range, rc::Rc};
 
+use quorum_excerpts::{
+    flags::{flags_off, has_flag, idle_parts},
+    function_around, indent,
+};
 use quorum_kernel::Text;
 use quorum_protocol_list::family_of;
-use quorum_scene::{
-    SourceLine,
-    flags::{flags_off, has_flag, idle_parts},
-    i18n::say,
-    source::{function_around, indent},
-};
+use quorum_scene::SourceLine;
+use quorum_text::say;
 use web_sys::Element;
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 

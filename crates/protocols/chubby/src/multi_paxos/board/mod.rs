@@ -2,13 +2,13 @@
 
 mod table;
 
-use quorum_board::{
-    Event, NeededRules, Playable,
-    table::{Remark, Table, Wording},
-};
 use quorum_common::{
     client::{CommandResult, running},
     machine::Command,
+};
+use quorum_game::{
+    Event, NeededRules, Playable,
+    table::{Remark, Table, Wording},
 };
 use quorum_kernel::{Kinds, NodeId, Protocol, Text, TraceEvent, World, text};
 

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_board::table::{Cell, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_common::{log::Index, machine::Command, service::Store};
+use quorum_game::table::{Cell, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 use quorum_paxos::paxos::Ballot;
 

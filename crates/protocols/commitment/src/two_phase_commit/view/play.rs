@@ -1,11 +1,11 @@
 //! Two-phase commit on the board: what its letters say, where a server can crash, and what the servers say about their
 //! steps. Every letter travels alone, unless a level names it.
 
-use quorum_board::{
+use quorum_common::property::notes;
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };
-use quorum_common::property::notes;
 use quorum_kernel::{Effect, Kinds, NodeId, Protocol, Text, TraceEvent, World, text};
 
 use super::table;

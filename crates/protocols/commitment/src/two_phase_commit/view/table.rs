@@ -1,7 +1,7 @@
 //! Two-phase commit as a table: each participant's coins and padlock, and below them every server's log, line by line.
 
-use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
 use quorum_common::{property::notes, session::Call};
+use quorum_game::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
 use quorum_kernel::{NodeId, NodeRef, Status, Text, TraceEvent, World, text};
 
 use super::picture::{self, has_locks, yes_votes};

@@ -7,13 +7,13 @@
 mod remarks;
 mod table;
 
-use quorum_board::{
-    Event, NeededRules, Playable,
-    table::{Remark, Table, Wording},
-};
 use quorum_common::{
     client::{CommandResult, running},
     machine::Command,
+};
+use quorum_game::{
+    Event, NeededRules, Playable,
+    table::{Remark, Table, Wording},
 };
 use quorum_kernel::{Bounds, Kinds, NodeId, Text, Timing, TraceEvent, World, text};
 use quorum_raft::complete::{self, Change, Message as Internal, Timer::*};

@@ -1,7 +1,7 @@
 //! What the servers say about each step, and which of the sheet's rules has decided.
 
-use quorum_board::{Event, table::Remark};
 use quorum_common::{client::CommandResult, machine::Command, property::notes};
+use quorum_game::{Event, table::Remark};
 use quorum_kernel::{NodeId, TraceEvent, text};
 use quorum_raft::{
     complete::{self, Message as Internal, Payload},

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use quorum_board::table::{Cell, Column, Exhibit, Lease, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_common::{
     SmallMap,
     linearizable::SingleCopy,
@@ -13,6 +12,7 @@ use quorum_common::{
     property::notes,
     voters::Voters,
 };
+use quorum_game::table::{Cell, Column, Exhibit, Lease, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{Arg, NodeId, Text, TraceEvent, inspect::Item, text};
 use quorum_raft::{
     complete::{self, Payload},

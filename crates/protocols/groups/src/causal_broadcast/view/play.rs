@@ -1,7 +1,7 @@
 //! The chat on the board: what its letters say, and how phones explain what they show. Posts wait for a move, and
 //! acknowledgements travel alone.
 
-use quorum_board::{
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorum_board::table::{Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
+use quorum_game::table::{Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{
     NodeId, Status, Text, TraceEvent, World,
     inspect::{Item, ItemState},

@@ -1,7 +1,7 @@
 //! The lock on the board: what its letters say, when its timers expire, and what the nodes say about them. One tick is
 //! one second here.
 
-use quorum_board::{
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Lease, Remark, Table, Wording},
 };

@@ -1,6 +1,6 @@
 //! What Redlock's board adds to the lock's: seats for sale, the yeses that a person counts on, and what they cost.
 
-use quorum_board::{
+use quorum_game::{
     Event,
     table::{Column, Person, Remark, Table, Token},
 };

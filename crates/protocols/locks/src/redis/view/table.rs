@@ -1,8 +1,8 @@
 //! The lock as a picture: Redis's key with its lease, the people who believe that they hold it, and the likes that it
 //! protects.
 
-use quorum_board::table::{Column, Exhibit, Lease, Mood, Person, Table, Token};
 use quorum_common::property::notes;
+use quorum_game::table::{Column, Exhibit, Lease, Mood, Person, Table, Token};
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
 use super::picture::{self, client, redis};

@@ -1,6 +1,6 @@
 //! What the checkout's letters say, where a service can be interrupted, and what the servers say.
 
-use quorum_board::{
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };

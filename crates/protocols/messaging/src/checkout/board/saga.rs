@@ -1,6 +1,6 @@
 //! The board for a shop with a single ticket. It shows how an order is canceled, and what other customers see of that.
 
-use quorum_board::table::{Column, Exhibit, Mood, Person, Table, Token};
+use quorum_game::table::{Column, Exhibit, Mood, Person, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::table::{self, PLACES, last_order, shelf};

@@ -1,6 +1,6 @@
 //! The databases' tables as shelves, and the customers with their money and their tickets.
 
-use quorum_board::table::{Column, Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
+use quorum_game::table::{Column, Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect, text};
 
 use crate::checkout::{

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use quorum_board::{
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };

@@ -1,6 +1,6 @@
 //! The board for a single partition: a ticket shop, in which each customer wants one ticket. It shows who's in sync.
 
-use quorum_board::{
+use quorum_game::{
     Event,
     table::{Column, Exhibit, Mood, Person, Remark, Shelf, ShelfForm, Table, Token},
 };

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use quorum_board::table::{Column, Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
+use quorum_game::table::{Column, Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
 use super::kitchen::{self, Reading, canceled_by};

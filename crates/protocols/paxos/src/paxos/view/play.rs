@@ -1,7 +1,7 @@
 //! Paxos on the board: which letters wait, what they say, and what the nodes say about them. A person is a client together
 //! with its proposer.
 
-use quorum_board::{
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };

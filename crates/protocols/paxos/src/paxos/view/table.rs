@@ -1,10 +1,10 @@
 //! Paxos as a table of ballots and acceptors. A draft has no ballots, so it has a row for each value instead.
 
-use quorum_board::{
+use quorum_common::property::notes;
+use quorum_game::{
     Playable,
     table::{Cell, CellState, Column, Mood, Person, Row, Table, Token},
 };
-use quorum_common::property::notes;
 use quorum_kernel::{NodeId, TraceEvent, World, text};
 
 use super::picture::{self, Attempt};

@@ -1,6 +1,6 @@
 //! What cards and letters show: extra fields, from which the text makes their words, and the keys on each card.
 
-use quorum_board::table::Token;
+use quorum_game::table::Token;
 use quorum_kernel::{
     NodeId, World,
     inspect::{self, Field, KeyOwner},

@@ -1,6 +1,6 @@
 //! What sloppy quorums add to the table: the preference list, a row for hints, and the cost of a write.
 
-use quorum_board::table::{Cell, CellState, Row, Table, Token};
+use quorum_game::table::{Cell, CellState, Row, Table, Token};
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
 use super::cards::token;

@@ -1,7 +1,7 @@
 //! The ring on the board: what the letters say, and what the nodes say about them. Every letter travels alone, unless a
 //! level makes it wait. So in a level about placement, a whole membership change is one move.
 
-use quorum_board::{
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };

@@ -1,7 +1,7 @@
 //! The thousand sample keys on the board: where they are, and how many have moved. No server stores them, but their owners
 //! come from the same placement as those of real keys.
 
-use quorum_board::table::{Ring, RingServer};
+use quorum_game::table::{Ring, RingServer};
 use quorum_kernel::{NodeId, World};
 
 use crate::hash_ring::{

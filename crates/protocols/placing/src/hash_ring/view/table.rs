@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
-use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
 use quorum_common::SmallMap;
+use quorum_game::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::{cards::token, dynamo, sample};

@@ -1,12 +1,12 @@
 //! Raft on the board: which letters wait, what they say, and what the servers say about them.
 
-use quorum_board::{
-    Event, NeededRules, Playable,
-    table::{Remark, Table, Wording},
-};
 use quorum_common::{
     client::{CommandResult, running},
     machine::Command,
+};
+use quorum_game::{
+    Event, NeededRules, Playable,
+    table::{Remark, Table, Wording},
 };
 use quorum_kernel::{Kinds, NodeId, Protocol, Text, TraceEvent, World, text};
 

@@ -1,6 +1,6 @@
 //! Raft's logs side by side, as in figure 8 of the paper. An index is a seat, and an answer is a ticket for it.
 
-use quorum_board::table::{Cell, Column, Mood, Person, Row, Table, Token};
+use quorum_game::table::{Cell, Column, Mood, Person, Row, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::picture;

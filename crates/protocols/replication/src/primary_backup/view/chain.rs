@@ -1,6 +1,6 @@
 //! What the board shows and says about a chain, where it differs from a primary with backups.
 
-use quorum_board::{Event, table::Remark};
+use quorum_game::{Event, table::Remark};
 use quorum_kernel::{NodeId, Text, TraceEvent, text};
 
 use crate::primary_backup::{Config, Message, PrimaryBackup, View};

@@ -1,11 +1,11 @@
 //! Primary-backup replication on the board: what its letters say, when its timers expire, and what the servers say
 //! about them. Heartbeats need no moves, so a server can only be suspected while its heartbeats can't arrive.
 
-use quorum_board::{
+use quorum_common::machine::Command;
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };
-use quorum_common::machine::Command;
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
 use super::{

@@ -1,8 +1,8 @@
 //! Primary-backup replication as a picture: who wears a crown, the changes in each log, the view service's list of
 //! servers, and what people were told.
 
-use quorum_board::table::{Column, Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
 use quorum_common::machine::{Answer, Command};
+use quorum_game::table::{Column, Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{
     NodeId, Status, Text, TraceEvent, World,
     inspect::{Item, ItemState},

@@ -1,6 +1,6 @@
 //! The board of a store that doesn't rely on quorums: whose value each replica has, which one it has erased, and why.
 
-use quorum_board::{
+use quorum_game::{
     Event,
     table::{Column, Exhibit, Mood, Person, Remark, Shelf, ShelfForm, Table},
 };

@@ -1,6 +1,6 @@
 //! The store on the board: what its letters say, when its timers expire, and what the servers say about them.
 
-use quorum_board::{
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };

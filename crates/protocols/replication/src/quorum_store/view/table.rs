@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_board::table::{Cell, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
+use quorum_game::table::{Cell, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::{conflicts, picture, value, waiting};

@@ -1,11 +1,11 @@
 //! Zab on the board: what happens by itself, and what the letters say. Every letter travels alone unless a level holds it
 //! back, so an election takes no moves. The learner decides which servers are there for it.
 
-use quorum_board::{
+use quorum_common::{client::running, machine::Command};
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };
-use quorum_common::{client::running, machine::Command};
 use quorum_kernel::{Effect, Kinds, NodeId, Protocol, Text, TraceEvent, World, text};
 
 use super::{

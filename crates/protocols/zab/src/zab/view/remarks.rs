@@ -1,6 +1,6 @@
 //! What the servers say on the board. One move can run a whole recovery, so each server only mentions its turning points.
 
-use quorum_board::{Event, table::Remark};
+use quorum_game::{Event, table::Remark};
 use quorum_kernel::{NodeId, TraceEvent, text};
 
 use super::table::{server, thing};

@@ -4,12 +4,12 @@
 
 use std::collections::BTreeSet;
 
-use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
 use quorum_common::{
     SmallMap,
     machine::Command,
     property::{notes, notes_of},
 };
+use quorum_game::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::picture;

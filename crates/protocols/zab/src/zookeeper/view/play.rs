@@ -1,10 +1,10 @@
 //! ZooKeeper on the board. Every letter travels alone unless a level holds it back, and elections take no moves.
 
-use quorum_board::{
+use quorum_common::coordination::counter;
+use quorum_game::{
     Event, NeededRules, Playable,
     table::{Remark, Table, Wording},
 };
-use quorum_common::coordination::counter;
 use quorum_kernel::{Bounds, Inspect, Kinds, NodeId, Protocol, Text, Timing, TraceEvent, World, text};
 
 use super::table::{self, client, server};

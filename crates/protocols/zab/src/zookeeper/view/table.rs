@@ -1,7 +1,7 @@
 //! The picture as a pizzeria: a znode has the price, and the counter has the pizzas to bake.
 
-use quorum_board::table::{Cell, Column, Exhibit, Lease, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_common::{SmallMap, coordination::counter, property::notes_of};
+use quorum_game::table::{Cell, Column, Exhibit, Lease, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
 use super::{client_face, picture, predicate::is_outdated, waiting};

@@ -2,9 +2,10 @@
 
 use std::cell::RefCell;
 
-use quorum_board::table::Mood;
+use quorum_game::table::Mood;
 use quorum_kernel::{NodeId, Text};
-use quorum_scene::{NodeStatus, NodeView, i18n::say};
+use quorum_scene::{NodeStatus, NodeView};
+use quorum_text::say;
 use yew::{Html, classes, html};
 
 use crate::{

@@ -1,10 +1,8 @@
 //! A value, with the same icon, name and color wherever it is.
 
 use quorum_kernel::inspect::{Item, ItemState};
-use quorum_scene::{
-    i18n::{own_name, say},
-    stage_words::label,
-};
+use quorum_text::{own_name, say};
+use quorum_timed_words::stage_words::label;
 use yew::{Html, classes, html};
 
 use crate::{

@@ -9,7 +9,8 @@ mod item;
 mod spans;
 
 use quorum_kernel::inspect::Picture;
-use quorum_scene::{PictureView, i18n::say};
+use quorum_scene::PictureView;
+use quorum_text::say;
 use yew::{Callback, Html, component, html, use_context};
 
 use self::actor::Cast;

@@ -1,7 +1,7 @@
 //! The trace of one request: a bar for each call, in one row per node.
 
 use quorum_kernel::inspect::{Span, SpanRow, SpanState, Spans};
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Html, html};
 
 use super::actor::Cast;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use branch_rows::{BranchRows, LINE, ROW, TONES, marks};
 use quorum_kernel::inspect::Tone;
-use quorum_scene::{BranchView, CausalPastView, Command, MarkView, Scene, i18n};
+use quorum_scene::{BranchView, CausalPastView, Command, MarkView, Scene};
 use web_sys::{Element, PointerEvent, WheelEvent};
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref};
 
@@ -214,7 +214,7 @@ fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
     for era in &scene.timeline.eras {
         let ends = era.to_us.map_or(f64::INFINITY, |to_us| scale.x(to_us as f64));
         let start = scale.x(era.from_us as f64);
-        let description = i18n::say(&era.words);
+        let description = quorum_text::say(&era.words);
         let long = crate::platform::columns(&description) as f64 * CHAR_PX;
         // If an era began before the visible part, its name is at the left edge.
         let x = start.max(2.0);

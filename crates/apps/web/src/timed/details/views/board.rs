@@ -1,7 +1,8 @@
 //! A table with one row per node, which shows what the node knows.
 
 use quorum_kernel::inspect::{Board, BoardRow, Cell};
-use quorum_scene::{NodeStatus, Scene, i18n::say};
+use quorum_scene::{NodeStatus, Scene};
+use quorum_text::say;
 use yew::{Html, html};
 
 use crate::{
@@ -32,7 +33,7 @@ fn row(scene: &Scene, row: &BoardRow) -> Html {
         <tr key={row.node.to_string()} class={if down { "down" } else { "" }}>
             <th scope="row">
                 if let Some(node) = node { <span class={tone}>{ draw_icon(role_icon(node)) }</span> }
-                { quorum_scene::i18n::name(&row.node) }
+                { quorum_text::name(&row.node) }
                 if down { <small>{ t!("board-down") }</small> }
             </th>
             { for row.cells.iter().map(cell) }

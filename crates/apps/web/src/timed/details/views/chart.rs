@@ -1,6 +1,7 @@
 //! Bar charts. The engine computes the shapes, and the same numbers are also shown as a table.
 
-use quorum_scene::{Anchor, Ink, Plot, PlotRow, Shape, i18n::say};
+use quorum_scene::{Anchor, Ink, Plot, PlotRow, Shape};
+use quorum_text::say;
 use yew::{Html, html};
 
 use crate::widgets::tone_class;

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use quorum_kernel::CompactSort;
-use quorum_scene::{BarView, LaneView, LanesView, PointView, Scene, i18n::say};
+use quorum_scene::{BarView, LaneView, LanesView, PointView, Scene};
+use quorum_text::say;
 use yew::{Html, NodeRef, Properties, classes, component, html, use_node_ref};
 
 use super::{
@@ -75,7 +76,7 @@ fn draw_lane(lane: &LaneView, scale: &Scale, now_us: u64, motion: Motion, painte
     let node = lane.node.to_string();
     html! {
         <section key={node.clone()} class="lane-row" data-lane={node.clone()} aria-label={t!("lane-of", node = lane.node)}>
-            <b aria-hidden="true">{ quorum_scene::i18n::name(&node) }</b>
+            <b aria-hidden="true">{ quorum_text::name(&node) }</b>
             <div class="lane-track" style={format!("height:{}px", rows as f64 * ROW)} aria-hidden="true">
                 <>{ for lane.down.iter().filter_map(|down| draw_down(*down, scale, now_us)) }</>
                 <>{ for placed.iter().map(|placed| draw_bar(&lane.bars[placed.bar], placed, scale, is_described, painters)) }</>

@@ -1,6 +1,7 @@
 //! What's around every view.
 
-use quorum_scene::{OpenView, i18n::say};
+use quorum_scene::OpenView;
+use quorum_text::say;
 use yew::{Html, html};
 
 use crate::widgets::{consistency, draw_icon};

@@ -1,7 +1,8 @@
 //! The tabs of a run's views.
 
 use quorum_kernel::Text;
-use quorum_scene::{Scene, ViewTab, i18n::say};
+use quorum_scene::{Scene, ViewTab};
+use quorum_text::say;
 use yew::{Callback, Html, KeyboardEvent, NodeRef, html};
 
 use crate::{

@@ -1,9 +1,8 @@
 //! Decides where Play rests so that the reader can keep up, and where it stops.
 
 use quorum_kernel::Text;
-use quorum_scene::{
-    Caption, Command, Fate, FixStatus, FlightView, PuzzleOutcome, PuzzleView, Scene, TaskView, i18n::say,
-};
+use quorum_scene::{Caption, Command, Fate, FixStatus, FlightView, PuzzleOutcome, PuzzleView, Scene, TaskView};
+use quorum_text::say;
 
 use super::clock::Tempo;
 use crate::{

@@ -4,10 +4,8 @@ use quorum_kernel::{
     NodeId,
     inspect::{Arrangement, Ring, RingArc, RingKey, RingPoint},
 };
-use quorum_scene::{
-    Scene,
-    i18n::{name, own_name},
-};
+use quorum_scene::Scene;
+use quorum_text::{name, own_name};
 use yew::{Callback, Classes, Html, classes, html};
 
 use super::places::{Angle, angle, arc_len, color, nodes, point_at, share, span, wedge};

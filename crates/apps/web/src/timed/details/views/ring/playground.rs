@@ -4,7 +4,8 @@ use quorum_kernel::{
     CompactSort, NodeId,
     inspect::{Arrangement, Ring},
 };
-use quorum_scene::{Scene, i18n::name};
+use quorum_scene::Scene;
+use quorum_text::name;
 use serde_json::json;
 use yew::{Html, html};
 

@@ -4,7 +4,7 @@ use quorum_kernel::{
     NodeId,
     inspect::{Ring, RingArc, RingKey},
 };
-use quorum_scene::i18n::say;
+use quorum_text::say;
 use yew::{Html, html};
 
 use super::places::{arc_len, color, hex, share};

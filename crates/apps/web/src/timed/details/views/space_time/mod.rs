@@ -16,7 +16,8 @@ mod tools;
 
 use std::{rc::Rc, sync::Arc};
 
-use quorum_scene::{Command, DiagramEvent, Scene, SpaceTime, i18n::say};
+use quorum_scene::{Command, DiagramEvent, Scene, SpaceTime};
+use quorum_text::say;
 use web_sys::{Element, MouseEvent};
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_context, use_mut_ref, use_node_ref, use_state_eq};
 

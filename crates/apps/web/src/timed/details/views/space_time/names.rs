@@ -1,9 +1,7 @@
 //! The names of the nodes, to the left of their lanes. They stay there while the diagram scrolls.
 
-use quorum_scene::{
-    Scene,
-    i18n::{own_name, say},
-};
+use quorum_scene::Scene;
+use quorum_text::{own_name, say};
 use yew::{Html, html};
 
 use super::paper::{Paper, Side};

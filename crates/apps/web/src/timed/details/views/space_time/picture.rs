@@ -2,8 +2,9 @@
 
 use quorum_kernel::{CompactSort, NodeId, inspect::Tone};
 use quorum_scene::{
-    DiagramBar, DiagramBranch, DiagramEvent, DiagramFate, DiagramMessage, DiagramPlace, EventIcon, Scene, i18n::say,
+    DiagramBar, DiagramBranch, DiagramEvent, DiagramFate, DiagramMessage, DiagramPlace, EventIcon, Scene,
 };
+use quorum_text::say;
 use yew::{Html, html};
 
 use super::{

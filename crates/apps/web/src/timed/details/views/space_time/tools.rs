@@ -1,7 +1,8 @@
 //! The tools above the diagram: which messages are shown, the branch to compare with, the zoom, and exports.
 
 use quorum_kernel::inspect::Look;
-use quorum_scene::{DiagramOptions, Scene, i18n::say};
+use quorum_scene::{DiagramOptions, Scene};
+use quorum_text::say;
 use yew::{Callback, Html, Properties, component, html};
 
 use crate::{

@@ -14,12 +14,12 @@ use quorum_kernel::{Arg, CompactSort, Text};
 use quorum_lesson::{HandIn, Lesson, Step, StepGrade, StepTask};
 use serde_json::{Value, json};
 
-use crate::i18n::say;
 use csv::csv_line;
 pub use graded_file::GradedFile;
 use graded_file::decimal;
 pub use import::{Import, absent_students};
 pub use names::{is_other_script, is_same_person};
+use quorum_text::say;
 pub use roster::{Assignment, Roster, RosterMember};
 pub use student_ids::refuse_classmates_files;
 pub use students::Student;

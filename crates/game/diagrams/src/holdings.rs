@@ -1,6 +1,6 @@
 //! What a person or a server has on the board, reduced to what fits into a diagram.
 
-use quorum_board::table::{Cell, CellState, Exhibit, Row, Table, Token};
+use quorum_game::table::{Cell, CellState, Exhibit, Row, Table, Token};
 use quorum_kernel::NodeId;
 
 /// What one node has.

@@ -1,8 +1,8 @@
-//! Finds the parts of a handler that only buggy variants run. Like `source.rs`, this relies on rustfmt's layout.
+//! Finds the parts of a handler that only buggy variants run. Like `lib.rs`, this relies on rustfmt's layout.
 
 use std::ops::Range;
 
-use crate::source::indent;
+use crate::indent;
 
 /// What a variant's declaration begins with, up to its ID.
 const DECLARATION: &str = "Mutant::new(\"";

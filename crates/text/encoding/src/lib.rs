@@ -1,4 +1,4 @@
-//! Turns bytes into text. The tables of the older encodings have 170 KB, so the page only gets them with this crate's worker.
+//! Turns bytes into text. The tables of the older encodings have 170 KB, so the page only gets them with the worker for files.
 
 use std::borrow::Cow;
 
@@ -29,6 +29,6 @@ pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, Text> {
 }
 
 /// Whether [`decode`] has to guess the encoding. In a short text, the guess can be wrong.
-pub(crate) fn has_unknown_encoding(bytes: &[u8]) -> bool {
+pub fn has_unknown_encoding(bytes: &[u8]) -> bool {
     Encoding::for_bom(bytes).is_none() && str::from_utf8(bytes).is_err()
 }

@@ -7,7 +7,7 @@ use quorum_lesson::{HAND_IN_BYTES_MAX, HandIn};
 use quorum_sim::link;
 use zip::ZipArchive;
 
-use crate::text::decode;
+use quorum_encoding::decode;
 
 /// The most files in a class, including junk.
 pub const FILES_MAX: usize = 50_000;

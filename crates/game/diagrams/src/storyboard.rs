@@ -1,6 +1,6 @@
 //! A win as a few moments, each with what everybody holds by then. The Raft paper draws its Figure 8 like this.
 
-use quorum_board::{
+use quorum_game::{
     frame::Verb,
     table::{Remark, Table},
     trace::Trace,

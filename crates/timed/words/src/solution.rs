@@ -2,12 +2,10 @@
 
 use quorum_kernel::Text;
 use quorum_lesson::{Lesson, Move, Step, prose::Prose};
-use quorum_scene_model::{Answer, Command, Fate, FlightView, Recording, Reply, Scene};
+use quorum_scene::{Answer, Command, Fate, FlightView, Recording, Reply, Scene};
+use quorum_text::{name, say, with_names};
 
-use crate::{
-    i18n::{name, say, with_names},
-    stage_words::{of_letter, with_node_names},
-};
+use crate::stage_words::{of_letter, with_node_names};
 
 /// How a step's solution plays out. Its conditions have no words, so the sentences name the events that they wait for.
 #[derive(Debug, Default)]

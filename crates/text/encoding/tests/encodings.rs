@@ -1,7 +1,7 @@
 //! Text in the encodings and with the line endings that people's programs save.
 
 use encoding_rs::{GBK, SHIFT_JIS, UTF_8, WINDOWS_1251, WINDOWS_1252};
-use quorum_files::decode;
+use quorum_encoding::decode;
 use quorum_kernel::text;
 
 #[test]

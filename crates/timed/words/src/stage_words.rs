@@ -4,11 +4,8 @@ use quorum_kernel::{
     Arg, NodeId, Text,
     inspect::{Field, FieldValue, Item},
 };
-
-use crate::{
-    CardsView, FlightView, NodeView, Scene, TimerView,
-    i18n::{kebab_case, known, name, own_name, say},
-};
+use quorum_scene::{CardsView, FlightView, NodeView, Scene, TimerView};
+use quorum_text::{kebab_case, known, name, own_name, say};
 
 /// A template's arguments, each with its name.
 pub type Values = Vec<(String, String)>;
@@ -137,7 +134,7 @@ mod tests {
     use quorum_lesson::prose::Names;
 
     use super::*;
-    use crate::i18n::{extend, with_names};
+    use quorum_text::{extend, with_names};
 
     #[test]
     fn a_template_only_speaks_if_it_has_its_values() {

@@ -11,7 +11,7 @@ use super::{
     roster::plain_id,
     uploaders::{canvas_ids, moodle_folder},
 };
-use crate::i18n::say;
+use quorum_text::say;
 
 /// How many of a student's other files a note names.
 const NAMED_MAX: usize = 5;

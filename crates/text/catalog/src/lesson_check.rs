@@ -2,11 +2,9 @@
 
 use quorum_kernel::{CompactSort, Text};
 use quorum_lesson::{Bundle, Glossary, Lesson, prose::Prose};
+use quorum_sim::Listing;
 
-use crate::{
-    Listing,
-    i18n::{ENGLISH, earlier_legend_names, exists, say, say_in_english},
-};
+use crate::{ENGLISH, earlier_legend_names, exists, say, say_in_english};
 
 /// Returns the problems in a lesson's text, in every language, as `FILE: line N: PROBLEM`. `listing` finds a protocol by
 /// its ID.

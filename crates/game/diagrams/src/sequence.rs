@@ -1,13 +1,13 @@
 //! A run on the board as a sequence diagram, with only the events that matter.
 
-use quorum_board::{
+use quorum_game::{
     frame::{Place, Verb},
     table::{Remark, Table},
     trace::{SentLetter, Trace, TraceStep},
 };
 use quorum_kernel::{NodeId, Text};
 
-use crate::i18n::{own_name, say};
+use quorum_text::{own_name, say};
 
 /// Why an event matters, from the least reason to the greatest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,5 +1,7 @@
 //! Finds the function around a line of a handler, for the page and for the chapters.
 
+pub mod flags;
+
 use std::ops::Range;
 
 /// How many spaces a line begins with.

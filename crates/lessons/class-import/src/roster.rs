@@ -4,12 +4,12 @@ mod columns;
 
 use std::collections::BTreeMap;
 
+use quorum_gradebook::{Assignment, Roster, RosterMember};
 use quorum_kernel::{Text, text};
 use quorum_lesson::clean_name;
-use quorum_scene::{Assignment, Roster, RosterMember};
 
-use crate::text::{decode, has_unknown_encoding};
 use columns::{Columns, Row, cell, missing_titles};
+use quorum_encoding::{decode, has_unknown_encoding};
 
 /// The maximum size of a roster, in bytes.
 pub const ROSTER_BYTES_MAX: usize = 16 << 20;

@@ -1,4 +1,4 @@
-//! The students in a course, from the course system's own export. `quorum-files` reads it.
+//! The students in a course, from the course system's own export. `quorum-class-import` reads it.
 
 use std::collections::BTreeMap;
 

@@ -1,8 +1,9 @@
 //! Reads rosters as course systems and spreadsheets save them, and matches grades with them.
 
-use quorum_files::roster::{ROSTER_BYTES_MAX, read};
+use quorum_class_import::roster::{ROSTER_BYTES_MAX, read};
+use quorum_gradebook::{Gradebook, GradedFile, Import, refuse_classmates_files};
 use quorum_lesson::{Grade, Lesson, StepGrade};
-use quorum_scene::{Gradebook, GradedFile, Import, i18n::say, refuse_classmates_files};
+use quorum_text::say;
 
 const CANVAS: &str = include_str!("../../../../tests/class/canvas.csv");
 const MOODLE: &str = include_str!("../../../../tests/class/moodle.csv");
