@@ -7,7 +7,7 @@
 //! `client.rs` has the client (§4.2), `replica.rs` the three phases (§4.3), and `view_change.rs` the view change (§4.5).
 //! A NewView only carries the reports, and each replica computes from them which requests the view has to repeat. Only
 //! the oldest waiting request stops a replica's timer, so a primary can't serve one client and ignore another.
-//! `play.rs` and `table.rs` are its board.
+//! `game/` has its board.
 //!
 //! # The traitor
 //!
@@ -30,13 +30,12 @@
 
 mod client;
 mod config;
+mod game;
 mod message;
 mod picture;
-mod play;
 mod replica;
 mod spec;
 mod state;
-mod table;
 mod view;
 mod view_change;
 

@@ -8,7 +8,7 @@
 //!
 //! [`slots`] has the algorithm, for any service. This file runs it with a key-value store, and [`crate::chubby`] runs it
 //! with a lock service. `spec.rs` has the properties, the buggy variants and the searches. `view.rs` has what the lab
-//! shows, `board` has the game, and `predicate.rs` has the conditions for lessons.
+//! shows, `game/` has the board, and `predicate.rs` has the conditions for lessons.
 //!
 //! # Additions to the paper
 //!
@@ -28,8 +28,8 @@
 //! - A server that can send but not receive keeps deposing leaders, or stays a useless leader. The master lease prevents both.
 //! - Servers force chosen entries to disk. Real systems save that write, because they can ask again.
 
-mod board;
 mod endurance;
+mod game;
 mod picture;
 mod predicate;
 pub mod slots;

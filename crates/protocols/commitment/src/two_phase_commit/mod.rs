@@ -10,7 +10,7 @@
 //!
 //! The algorithm is at the top of this folder. Start with `coordinator.rs`, then read `participant.rs`. `drafts.rs` has
 //! the code that only buggy variants run. `spec/` has the properties, the buggy variants and the searches. `view/` has
-//! what the lab shows, and the conditions that lessons can check.
+//! what the lab shows, and the conditions that lessons can check. `game/` has the board.
 //!
 //! Settings add a line for each lock and retries (`locks.rs`), the other presumptions (`presumption.rs`) and a third phase
 //! (`pre_commit.rs`).
@@ -84,6 +84,7 @@ mod coordinator;
 mod disk;
 mod drafts;
 mod endurance;
+mod game;
 mod locks;
 mod message;
 mod participant;

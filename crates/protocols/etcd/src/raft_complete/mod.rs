@@ -13,10 +13,10 @@
 //! `stable-leader` has to become true while the faults last: if a majority is connected and agrees on who the voters are,
 //! the cluster gets a leader that stays. That takes both PreVote and CheckQuorum.
 
-mod board;
 mod config;
 pub mod describe;
 mod endurance;
+mod game;
 mod picture;
 mod predicate;
 mod searches;

@@ -9,7 +9,7 @@
 //!
 //! The algorithm is at the top of this folder. Start with `chat.rs`, then read `order.rs` and `retransmit.rs`. `spec/`
 //! has the properties, the buggy variants and the searches. `view/` has what the lab shows, and the conditions that
-//! lessons can check.
+//! lessons can check. `game/` has the board.
 //!
 //! `lessons/chapters/causal-broadcast/en.md` explains the clocks, the three orders and what they guarantee. The papers
 //! *deliver* a message. We *show* a post, because in the lab it's the network that delivers messages.
@@ -30,6 +30,7 @@ mod chat;
 mod config;
 mod disk;
 mod endurance;
+mod game;
 mod note;
 mod order;
 mod retransmit;

@@ -12,8 +12,8 @@
 //!
 //! The algorithm is at the top of this folder. Start with `client.rs`, then read `server.rs` and `resource.rs`. `spec/`
 //! has the properties, the buggy variants and the searches. `view/` has what the lab shows, and the conditions that
-//! lessons can check. Its `play.rs` and `table.rs` put both locks on the board, where a tick is one second, and
-//! `seats.rs` has Redlock's story.
+//! lessons can check. `game/` puts both locks on the board, where a tick is one second, and `game/seats.rs` has
+//! Redlock's story.
 //!
 //! - `drafts.rs` has the code that only buggy variants run.
 //! - `majority.rs` has Redlock's watchdog and its voted tokens.
@@ -60,6 +60,7 @@ mod client;
 mod config;
 mod drafts;
 mod endurance;
+mod game;
 mod majority;
 mod message;
 mod resource;

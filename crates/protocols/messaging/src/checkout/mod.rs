@@ -22,11 +22,11 @@
 //! Prices, replicas, several instances of a service, dead letters, webhooks, and cleaning up inboxes. A database is its
 //! service's disk, so the two fail together. A counter stands in for random keys. Shipping and compensations can't fail.
 
-mod board;
 mod customer;
 mod database;
 mod endurance;
 mod envelope;
+mod game;
 mod orders;
 mod payments;
 mod picture;

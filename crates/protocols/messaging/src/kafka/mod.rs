@@ -31,12 +31,12 @@
 //! Kafka only recognizes retries with `acks=all`, and here it always does. Kafka tells a broker's starts apart by random IDs. Here
 //! they're counted, so a very late `Continue` could confuse a broker that has lost two disks.
 
-mod board;
 mod broker;
 mod client;
 mod config;
 mod controller;
 mod endurance;
+mod game;
 mod leader;
 pub mod log;
 mod picture;

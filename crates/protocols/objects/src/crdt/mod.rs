@@ -13,10 +13,9 @@
 //!
 //! Deltas, nested maps and text. A peer that loses its disk would need a new name.
 
+mod game;
 mod picture;
-mod play;
 mod spec;
-mod table;
 mod types;
 mod view;
 

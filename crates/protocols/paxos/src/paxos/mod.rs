@@ -8,7 +8,8 @@
 //!
 //! The algorithm is at the top of this folder. Start with `dispatch.rs`, which passes each input to `proposer.rs`,
 //! `acceptor.rs` or `learner.rs`. `spec/` has the properties, the buggy variants and the searches. `view/` has what the
-//! lab shows, and the conditions that lessons can check. `drafts.rs` has the buggy variants that have no ballots yet.
+//! lab shows, and the conditions that lessons can check. `game/` has the board. `drafts.rs` has the buggy variants that
+//! have no ballots yet.
 //!
 //! | in the paper | in the code |
 //! |---|---|
@@ -57,6 +58,7 @@ mod disk;
 mod dispatch;
 mod drafts;
 mod endurance;
+mod game;
 mod learner;
 mod message;
 mod proposer;

@@ -10,8 +10,8 @@
 //!
 //! The algorithm is at the top of this folder. Start with `places.rs`, then read `client.rs`, `store.rs` and
 //! `view_coordinator.rs`. `spec/` has the properties, the buggy variants and the searches. `view/` has what the lab
-//! shows, the board of the games `invent-ring` and `dynamo-ring`, and the conditions that lessons can check.
-//! `drafts.rs` only serves buggy variants.
+//! shows, and the conditions that lessons can check. `game/` has the board of the games `invent-ring` and
+//! `dynamo-ring`. `drafts.rs` only serves buggy variants.
 //!
 //! - `places.rs` and the crate `quorum-hashing` find a key's owners (Dynamo §4.2 and §4.3). A node owns the range
 //!   (from, to], where `from` is the previous node's point and `to` is its own. The setting `placement` chooses the ring,
@@ -80,6 +80,7 @@ mod config;
 mod disk;
 mod drafts;
 mod endurance;
+mod game;
 mod hints;
 mod membership;
 mod message;

@@ -8,8 +8,9 @@
 //!
 //! The algorithm is at the top of this folder. Start with `dispatch.rs`, which passes each input to `election.rs`,
 //! `replication.rs` or `reads.rs`. `spec/` has the properties, the buggy variants and the searches. `view/` has what
-//! the lab shows, and the conditions that lessons can check. The handlers can replicate any service ([`generic`]).
-//! `drafts.rs` isn't Raft: it has the first attempts of the lesson `invent-raft`, which have no leader or no election.
+//! the lab shows, and the conditions that lessons can check. `game/` has the board. The handlers can replicate any
+//! service ([`generic`]). `drafts.rs` isn't Raft: it has the first attempts of the lesson `invent-raft`, which have no
+//! leader or no election.
 //!
 //! `lessons/chapters/raft/en.md` explains the algorithm, and why it's right.
 //!
@@ -71,6 +72,7 @@ pub(crate) mod dispatch;
 mod drafts;
 mod election;
 mod endurance;
+mod game;
 pub mod generic;
 mod log;
 mod message;

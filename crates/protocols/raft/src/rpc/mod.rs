@@ -4,7 +4,7 @@
 //! Section numbers refer to Andrew Birrell and Bruce Nelson, "Implementing Remote Procedure Calls", 1984. Their server
 //! forgets its calls in a crash (§3.1). Ours remembers them on disk, as NFS servers can (RFC 8881, §2.10.6).
 
-mod board;
+mod game;
 mod inspect;
 mod spec;
 

@@ -7,7 +7,7 @@
 //!
 //! The algorithm is at the top of this folder. Start with `replication.rs`. `server.rs` and `service.rs` change the
 //! views, which `membership.rs` defines. `spec/` has the properties, the buggy variants and the searches. `view/` has
-//! what the lab shows, and the conditions that lessons can check.
+//! what the lab shows, and the conditions that lessons can check. `game/` has the board.
 //!
 //! `lessons/chapters/primary-backup/en.md` explains the protocol. The setting `replication` chooses one of its three
 //! forms. The last server of the cluster is the view service (the paper's master), unless the setting `view-service` is
@@ -39,6 +39,7 @@ mod client;
 mod config;
 mod disk;
 mod endurance;
+mod game;
 mod membership;
 mod message;
 mod replication;

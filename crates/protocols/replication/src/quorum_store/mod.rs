@@ -5,7 +5,7 @@
 //!
 //! The algorithm is at the top of this folder. Start with `coordinator.rs`, then read `replica.rs` and `version.rs`.
 //! `spec/` has the properties, the buggy variants and the searches. `view/` has what the lab shows, and the conditions
-//! that lessons can check.
+//! that lessons can check. `game/` has the board.
 //!
 //! `lessons/chapters/quorum-store/en.md` explains the protocol. The paper has siblings in §4.4, quorums in §4.5, sloppy
 //! quorums in §4.6, anti-entropy in §4.7, and read repair in §5.
@@ -40,6 +40,7 @@ mod config;
 mod coordinator;
 mod disk;
 mod endurance;
+mod game;
 mod message;
 mod replica;
 mod spec;

@@ -8,7 +8,7 @@
 //! - `entries.rs` is the cache with its leases.
 //! - `database.rs` commits a row and the duty to delete its cached copy in one write. The web server only deletes the copy too, as
 //!   at Facebook, with the setting `writer-deletes`.
-//! - `play.rs` and `table.rs` are its board, and `chats.rs` is the board of a website that people share.
+//! - `game/` has its board, and `game/chats.rs` is the board of a website that people share.
 //!
 //! # What it guarantees: `spec.rs`
 //!
@@ -20,14 +20,12 @@
 //!
 //! Regions, replicas, sharding, expiry and eviction of values. A repeated write commits twice.
 
-mod chats;
 mod config;
 mod database;
 mod entries;
+mod game;
 mod picture;
-mod play;
 mod spec;
-mod table;
 mod view;
 mod web;
 

@@ -12,7 +12,8 @@
 //!
 //! The algorithm is at the top of this folder. Start with `dispatch.rs`, which passes each input to `election.rs`,
 //! `leader.rs` or `follower.rs`. `spec/` has the properties, the buggy variants and the searches. `view/` has what the
-//! lab shows, and the conditions that lessons can check. `drafts.rs` has simpler ways to recover, for buggy variants.
+//! lab shows, and the conditions that lessons can check. `game/` has the board. `drafts.rs` has simpler ways to
+//! recover, for buggy variants.
 //!
 //! The handlers replicate any service. [`Zab`] uses them for a key-value store (`store.rs`), and [`Broadcast`] lets another
 //! protocol use them for its own service.
@@ -108,6 +109,7 @@ mod drafts;
 mod election;
 mod endurance;
 mod follower;
+pub(crate) mod game;
 mod history;
 mod leader;
 mod message;

@@ -44,6 +44,7 @@ mod cases;
 mod client;
 mod config;
 mod endurance;
+mod game;
 mod message;
 mod server;
 mod spec;

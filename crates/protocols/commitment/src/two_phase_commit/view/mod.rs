@@ -1,10 +1,8 @@
 //! How two-phase commit is shown: nodes, notes and tallies.
 
 mod lanes;
-mod picture;
-mod play;
+pub(super) mod picture;
 pub mod predicate;
-mod table;
 
 use core::{hash::Hash, ops::RangeInclusive};
 

@@ -1,9 +1,7 @@
 //! How the lab shows the chat: clocks in badges, posts in slots, and a table of all chats.
 
 mod lab;
-mod play;
 pub mod predicate;
-mod table;
 
 use std::sync::Arc;
 

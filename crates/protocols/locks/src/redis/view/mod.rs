@@ -1,11 +1,8 @@
 //! How the locks are shown: nodes, fields, notes and tallies.
 
-mod picture;
-mod play;
+pub(super) mod picture;
 pub mod predicate;
 mod rules;
-mod seats;
-mod table;
 
 use core::ops::RangeInclusive;
 

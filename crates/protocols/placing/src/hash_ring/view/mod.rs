@@ -1,15 +1,12 @@
 //! How consistent hashing is shown: nodes, notes and tallies.
 
-mod cards;
+pub(super) mod cards;
 mod charts;
 mod compared;
-mod dynamo;
 mod lanes;
-mod play;
 pub mod predicate;
 mod ring;
-mod sample;
-mod table;
+pub(super) mod sample;
 
 use core::ops::RangeInclusive;
 

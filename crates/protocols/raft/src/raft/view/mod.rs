@@ -1,10 +1,8 @@
 //! How the lab shows Raft and searches it.
 
 mod board;
-mod picture;
-mod play;
+pub(super) mod picture;
 pub mod predicate;
-mod table;
 
 use core::cmp::Reverse;
 

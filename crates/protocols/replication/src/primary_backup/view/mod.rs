@@ -1,10 +1,7 @@
 //! How the lab shows the protocol.
 
-mod chain;
-mod picture;
-mod play;
+pub(super) mod picture;
 pub mod predicate;
-mod table;
 
 use core::ops::RangeInclusive;
 

@@ -1,10 +1,7 @@
 //! How the lab sets up the store and shows it.
 
-mod conflicts;
-mod picture;
-mod play;
+pub(super) mod picture;
 pub mod predicate;
-mod table;
 
 use quorum_kernel::{
     Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan,
@@ -122,7 +119,7 @@ impl Inspect for QuorumStore {
 }
 
 /// The operations that don't have a quorum yet.
-fn waiting(server: &Server) -> impl Iterator<Item = &Operation> {
+pub(super) fn waiting(server: &Server) -> impl Iterator<Item = &Operation> {
     server.operations.values().filter(|operation| !operation.replied)
 }
 
@@ -175,6 +172,6 @@ fn client_face(config: &Config, id: NodeId, client: &Client) -> Face {
 }
 
 /// The value as people see it, or a word for none.
-fn value(versions: &Versions) -> Text {
+pub(super) fn value(versions: &Versions) -> Text {
     versions.value().map_or_else(|| text!("quorum-store-board-nothing"), |value| text!("picture-value", value = *value))
 }

@@ -2,12 +2,8 @@
 
 mod board;
 pub mod describe;
-pub mod election;
-mod picture;
-mod play;
+pub(super) mod picture;
 pub mod predicate;
-mod remarks;
-mod table;
 mod tally;
 
 use quorum_common::machine::{self, Answer, Command};

@@ -1,9 +1,7 @@
 //! How the lab shows ZooKeeper and searches it.
 
-mod picture;
-mod play;
+pub(super) mod picture;
 pub mod predicate;
-mod table;
 
 use std::ops::RangeInclusive;
 
@@ -182,7 +180,7 @@ impl Inspect for ZooKeeper {
 }
 
 /// The owners of the znodes in `/lock`, starting with the holder.
-fn waiting(tree: &Tree) -> Vec<NodeId> {
+pub(super) fn waiting(tree: &Tree) -> Vec<NodeId> {
     let lock = Queue::Lock.path();
     let mut places: Vec<_> = tree.children(&lock).map(|(path, znode)| (path.number(), znode.owner)).collect();
     places.sort_unstable();
@@ -194,7 +192,7 @@ fn creator(znode: &Path) -> &str {
     znode.name().split('.').next().unwrap_or_default()
 }
 
-fn client_face(client: &Client) -> Face {
+pub(super) fn client_face(client: &Client) -> Face {
     let (plain, server) = (client::face(None), client.server);
     let caption = match (&client.step, client.link) {
         (Some(Step::Work(increment)), _) => return increment.face(),
