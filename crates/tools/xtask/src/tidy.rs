@@ -4,6 +4,7 @@
 mod import_circles;
 mod lessons;
 mod page;
+mod protocols;
 mod wording;
 
 use crate::project::Project;
