@@ -38,5 +38,5 @@ pub fn ids(protocol: &ProtocolInfo, world: &dyn AnyWorld) -> Vec<String> {
     }
     ids.extend(protocol.lanes.map(|lanes| lanes.id));
     ids.extend(protocol.charts.iter().map(|chart| chart.id));
-    ids.into_iter().map(str::to_owned).chain(world.boards().into_iter().map(|board| board.id)).collect()
+    ids.into_iter().map(str::to_owned).chain(world.state_tables().into_iter().map(|table| table.id)).collect()
 }

@@ -37,11 +37,11 @@ impl Visitor for UsedTexts<'_> {
         let lanes_and_charts = P::LANES.iter().map(|lanes| lanes.id).chain(P::CHARTS.iter().map(|chart| chart.id));
         let views = lanes_and_charts.flat_map(|id| [view_title(P::TEXTS, id), view_about(P::TEXTS, id)]);
         let config = P::configure(&P::default_choice()).expect("the default is valid");
-        let boards = P::boards(&World::<P>::new(config, Timing::Asynchronous)).into_iter();
-        let boards = boards.flat_map(|board| [vec![board.title, board.about], board.columns].concat());
+        let tables = P::state_tables(&World::<P>::new(config, Timing::Asynchronous)).into_iter();
+        let tables = tables.flat_map(|table| [vec![table.title, table.about], table.columns].concat());
         let picture = P::PICTURE.map(|_| view_about(P::ID, "picture"));
         let rules = P::RULES.iter().flat_map(|rule| rule.texts(P::TEXTS).into_iter().chain([Rule::state(P::TEXTS)]));
-        used.extend(views.chain(boards).chain(picture).chain(rules).map(|text| text.id));
+        used.extend(views.chain(tables).chain(picture).chain(rules).map(|text| text.id));
         if P::ENGLISH.contains(&format!("\n{}-letter-", P::TEXTS)) {
             used.extend(
                 <P::Message as Kinds>::KINDS.iter().map(|kind| format!("{}-letter-{}", P::TEXTS, kebab_case(kind))),

@@ -18,7 +18,7 @@ pub use crate::look::{Glyph, Look, Tone};
 pub use arrangement::{Arrangement, KeyOwner};
 pub use chart::{Chart, ChartBar, ChartInfo};
 pub use fields::{fields, newest};
-pub use lanes::{Board, BoardRow, Cell, LaneOwners, LanesInfo, Stroke, StrokeKind, view_about, view_title};
+pub use lanes::{Cell, LaneOwners, LanesInfo, StateRow, StateTable, Stroke, StrokeKind, view_about, view_title};
 pub use load::{Dial, Load, Sample};
 pub use picture::{
     Capacity, Cargo, ClockRow, Clocks, Count, Database, Flow, Item, ItemState, Job, Picture, PictureInfo,

@@ -6,7 +6,7 @@ use crate::{
     BadChoice, CaseTable, Choice, Endurance, Kinds, Members, Monitor, NodeId, NodeRef, Options, Protocol,
     ProtocolCondition, Rule, SearchPlan, Setting, Spec, StableHasher, Text, TraceEvent, World,
     inspect::{
-        self, Arrangement, Board, Chart, ChartInfo, Face, Field, LanesInfo, Load, Look, PictureInfo, Ring, Slot,
+        self, Arrangement, Chart, ChartInfo, Face, Field, LanesInfo, Load, Look, PictureInfo, Ring, Slot, StateTable,
         Stroke, StrokeKind, Tally, TimerPurpose,
     },
     operation::Meaning,
@@ -295,7 +295,7 @@ pub trait Inspect: Protocol {
     }
 
     /// Tables of what the nodes currently know. They have to be the same tables during a whole run.
-    fn boards(_world: &World<Self>) -> Vec<Board> {
+    fn state_tables(_world: &World<Self>) -> Vec<StateTable> {
         Vec::new()
     }
 

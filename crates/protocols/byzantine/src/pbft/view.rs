@@ -10,7 +10,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     Rule, SearchPlan, Setting, Text, World,
-    inspect::{Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
+    inspect::{Cell, Face, Icon, PictureInfo, Slot, StateRow, StateTable, Tone},
     operation::Meaning,
     text,
 };
@@ -156,7 +156,7 @@ impl Inspect for Pbft {
         note.clone()
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let row = |node: NodeRef<'_, Self>| {
             let line = |(sequence, operation): (u32, &Operation)| text!("pbft-numbered", sequence, operation);
             let (disk, first) = (node.disk, node.disk.log.len().saturating_sub(4));
@@ -165,9 +165,9 @@ impl Inspect for Pbft {
                 Cell::plain(disk.prepared.iter().map(|(sequence, (_, it))| line((*sequence, it)))),
                 Cell::plain((1..).zip(&disk.log).skip(first).map(line)),
             ];
-            BoardRow { node: node.id, cells }
+            StateRow { node: node.id, cells }
         };
-        vec![Board::new(Self::TEXTS, "replicas", &["accepted", "prepared", "executed"], world.servers().map(row))]
+        vec![StateTable::new(Self::TEXTS, "replicas", &["accepted", "prepared", "executed"], world.servers().map(row))]
     }
 
     const FACTS: &'static [(&'static str, &'static str)] = &[

@@ -8,7 +8,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, CaseTable, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan,
     Setting, Text, World,
-    inspect::{Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
+    inspect::{Cell, Face, Icon, PictureInfo, Slot, StateRow, StateTable, Tone},
     operation::Meaning,
     text,
 };
@@ -118,9 +118,9 @@ impl Inspect for MultiPaxos {
         boxes
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let columns = ["promised", "in-order", "after-gap", "accepted"];
-        vec![Board::new(Self::TEXTS, "slots", &columns, world.servers().map(|node| row(&node)))]
+        vec![StateTable::new(Self::TEXTS, "slots", &columns, world.servers().map(|node| row(&node)))]
     }
 
     const FACTS: &'static [(&'static str, &'static str)] =
@@ -170,7 +170,7 @@ fn short(entry: &Entry<Command>) -> String {
     }
 }
 
-fn row(node: &NodeRef<'_, MultiPaxos>) -> BoardRow {
+fn row(node: &NodeRef<'_, MultiPaxos>) -> StateRow {
     let disk = &node.disk.log;
     let line = |slot: Index| match disk.chosen_in(slot) {
         Some(entry) => text!("multi-paxos-board-entry", slot, entry = entry.to_string()),
@@ -180,7 +180,7 @@ fn row(node: &NodeRef<'_, MultiPaxos>) -> BoardRow {
     let accepted = disk.accepted.iter().take(SLOTS_SHOWN).map(|(slot, proposal)| {
         text!("multi-paxos-board-proposal", slot, entry = proposal.entry.to_string(), ballot = proposal.ballot)
     });
-    BoardRow {
+    StateRow {
         node: node.id,
         cells: vec![
             Cell::plain(MultiPaxos::badge_down(node.disk)),

@@ -6,7 +6,7 @@ use quorum_common::view::{face, member};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     Rule, SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Field, Icon, PictureInfo, Slot, Tone, fields},
+    inspect::{Arrangement, Cell, Face, Field, Icon, PictureInfo, Slot, StateRow, StateTable, Tone, fields},
     text,
 };
 use serde::Deserialize;
@@ -185,7 +185,7 @@ impl Inspect for FileSystem {
         chunks.map(slot).collect()
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let row = |node| {
             let (disk, master) = (world.node(node).disk, world.node(MASTER).disk);
             let last = disk.chunks.iter().skip(disk.chunks.len().saturating_sub(6));
@@ -197,9 +197,9 @@ impl Inspect for FileSystem {
                 };
                 text!(id, chunk, version = replica.version, records = values(&replica.records).join(" "))
             });
-            BoardRow { node, cells: vec![Cell::plain(lines)] }
+            StateRow { node, cells: vec![Cell::plain(lines)] }
         };
-        vec![Board::new(Self::TEXTS, "chunks", &["copies"], world.config().chunkservers().map(row))]
+        vec![StateTable::new(Self::TEXTS, "chunks", &["copies"], world.config().chunkservers().map(row))]
     }
 
     fn tag(_: &Config, message: &Message) -> Option<String> {

@@ -9,7 +9,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef,
     ProtocolCondition, Rule, SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
+    inspect::{Arrangement, Cell, Face, Icon, PictureInfo, Slot, StateRow, StateTable, Tone},
     text,
 };
 use serde::Deserialize;
@@ -175,17 +175,17 @@ impl Inspect for MapReduce {
         slots.into_iter().map(|slot| Slot { settled: all[slot.position as usize - 1].1, ..slot }).collect()
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let row = |node| {
             let counts = Self::fact(&world.node(node), "counts", "");
-            BoardRow {
+            StateRow {
                 node,
                 cells: vec![Cell::plain(
                     counts.chunks(4).map(|words| text!("map-reduce-rows", rows = words.join(", "))),
                 )],
             }
         };
-        vec![Board::new(Self::TEXTS, "counts", &["words"], world.members().client_ids().map(row))]
+        vec![StateTable::new(Self::TEXTS, "counts", &["words"], world.members().client_ids().map(row))]
     }
 
     fn tag(_: &Config, message: &Message) -> Option<String> {

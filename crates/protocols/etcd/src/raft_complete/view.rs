@@ -6,7 +6,7 @@ use quorum_common::{client::running, machine};
 use quorum_kernel::{
     BadChoice, CaseTable, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan,
     Setting, Text, World,
-    inspect::{Board, BoardRow, Cell, Face, PictureInfo, Slot},
+    inspect::{Cell, Face, PictureInfo, Slot, StateRow, StateTable},
     operation::Meaning,
     text,
 };
@@ -131,7 +131,7 @@ impl Inspect for RaftComplete {
         describe::era(id, note)
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let row = |node: NodeRef<'_, Self>| {
             let (known, disk) = (configuration(&node).unwrap_or_default(), &node.disk.log);
             let cells = [
@@ -140,9 +140,14 @@ impl Inspect for RaftComplete {
                 text!("raft-complete-data", data = disk.snapshot_index()),
                 text!("raft-complete-data", data = disk.raft.log.last_index()),
             ];
-            BoardRow { node: node.id, cells: cells.map(|cell| Cell::plain([cell])).into() }
+            StateRow { node: node.id, cells: cells.map(|cell| Cell::plain([cell])).into() }
         };
-        vec![Board::new(Self::TEXTS, "members", &["voters", "learners", "snapshot", "log"], world.servers().map(row))]
+        vec![StateTable::new(
+            Self::TEXTS,
+            "members",
+            &["voters", "learners", "snapshot", "log"],
+            world.servers().map(row),
+        )]
     }
 
     const FACTS: &'static [(&'static str, &'static str)] = &[

@@ -45,7 +45,7 @@ fn the_face_and_the_board_show_a_suspect() {
     let n1 = cluster.world().node(NodeId::server(1));
     let face = Gossip::face(cluster.world().config(), n1.id, n1.state.unwrap(), n1.disk);
     assert_eq!(face.caption.to_string(), "gossip-face-suspects(member: n2)");
-    let board = Gossip::boards(cluster.world()).remove(0);
+    let board = Gossip::state_tables(cluster.world()).remove(0);
     let filled = |row: usize| board.rows[row].cells.iter().position(|cell| !cell.lines.is_empty());
     assert_eq!((filled(0), filled(1)), (Some(1), Some(0)));
 }

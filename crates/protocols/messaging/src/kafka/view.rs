@@ -9,7 +9,7 @@ use quorum_common::{
 use quorum_kernel::{
     Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef,
     ProtocolCondition, Rule, SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
+    inspect::{Arrangement, Cell, Face, Icon, PictureInfo, Slot, StateRow, StateTable, Tone},
     text,
 };
 use serde::Deserialize;
@@ -172,7 +172,7 @@ impl Inspect for Kafka {
         slots(&Vec::from_iter(disk.log(0).iter().map(|record| &record.value)), high_watermark as usize)
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let partitions = world.config().partitions;
         let cell = |id: NodeId, partition: u8| {
             let log = world.node(id).disk.log(partition);
@@ -186,11 +186,11 @@ impl Inspect for Kafka {
                 [text!("kafka-records", records)].into_iter().filter(|_| !log.is_empty()).chain(watermark).collect();
             Cell { lines, tone: replica.and_then(|(.., replica)| replica.lead.as_ref()).map(|_| Tone::Lead) }
         };
-        let row = |node| BoardRow { node, cells: (0..partitions).map(|partition| cell(node, partition)).collect() };
-        let mut board = Board::new(Self::TEXTS, "logs", &[], world.config().brokers().map(row));
-        board.columns =
+        let row = |node| StateRow { node, cells: (0..partitions).map(|partition| cell(node, partition)).collect() };
+        let mut table = StateTable::new(Self::TEXTS, "logs", &[], world.config().brokers().map(row));
+        table.columns =
             (0..partitions).map(|partition| text!("kafka-partition", number = u32::from(partition))).collect();
-        vec![board]
+        vec![table]
     }
 
     fn tag(_: &Config, message: &Message) -> Option<String> {

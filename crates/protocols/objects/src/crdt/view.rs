@@ -6,7 +6,7 @@ use quorum_common::view::{face, member, slots};
 use quorum_kernel::{
     Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef,
     ProtocolCondition, Rule, SearchPlan, Setting, Text, World,
-    inspect::{Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
+    inspect::{Cell, Face, Icon, PictureInfo, Slot, StateRow, StateTable, Tone},
     text,
 };
 use serde::Deserialize;
@@ -112,7 +112,7 @@ impl Inspect for Crdt {
         note.clone()
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let row = |node: NodeRef<'_, Self>| {
             let (cart, dot) = (&node.disk.cart, |(peer, number): (NodeId, u32)| format!("{peer}.{number}"));
             let items = cart.items.iter().map(|(item, dots)| {
@@ -120,9 +120,9 @@ impl Inspect for Crdt {
             });
             let seen = world.members().iter().filter(|peer| cart.adds.of(*peer) > 0);
             let seen = seen.map(|peer| text!("crdt-up-to", dot = dot((peer, cart.adds.of(peer)))));
-            BoardRow { node: node.id, cells: vec![Cell::plain(items), Cell::plain(seen)] }
+            StateRow { node: node.id, cells: vec![Cell::plain(items), Cell::plain(seen)] }
         };
-        vec![Board::new(Self::TEXTS, "carts", &["items", "seen"], world.nodes().map(row))]
+        vec![StateTable::new(Self::TEXTS, "carts", &["items", "seen"], world.nodes().map(row))]
     }
 
     const FACTS: &'static [(&'static str, &'static str)] = &[

@@ -379,7 +379,7 @@ fn the_table_highlights_a_proposal_that_a_majority_has_accepted() {
     let mut cluster = separate_roles(&[]).after(N1_PREPARED);
     cluster.run("deliver n1>n3 Accept#1");
     let accepted = |cluster: &Harness| {
-        let [board] = Paxos::boards(cluster.world()).try_into().expect("one table");
+        let [board] = Paxos::state_tables(cluster.world()).try_into().expect("one table");
         board.rows.into_iter().map(|row| (row.node.to_string(), row.cells[1].tone)).collect::<Vec<_>>()
     };
     let rows =

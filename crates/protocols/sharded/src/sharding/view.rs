@@ -9,7 +9,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     Rule, SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, TimerPurpose, Tone},
+    inspect::{Arrangement, Cell, Face, Icon, PictureInfo, Slot, StateRow, StateTable, TimerPurpose, Tone},
     operation::Meaning,
     text,
 };
@@ -198,16 +198,16 @@ impl Inspect for Sharding {
         note.clone()
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let row = |node: NodeRef<'_, Self>| {
             let (id, copy) = (node.id, machine(&node));
             let map = copy.and_then(Machine::directory).map(|it| &it.map).or(as_client(node).map(|it| &it.map));
             let served = copy.and_then(Machine::shard).map(|it| it.served().into_iter().map(|range| (range, it.id)));
             let ranges = map.into_iter().flat_map(Map::ranges).chain(served.into_iter().flatten());
             let lines = ranges.map(|(range, shard)| text!("sharding-range-of", range, shard));
-            BoardRow { node: id, cells: vec![Cell::plain(lines)] }
+            StateRow { node: id, cells: vec![Cell::plain(lines)] }
         };
-        vec![Board::new(Self::TEXTS, "maps", &["ranges"], world.nodes().map(row))]
+        vec![StateTable::new(Self::TEXTS, "maps", &["ranges"], world.nodes().map(row))]
     }
 
     const FACTS: &'static [(&'static str, &'static str)] = &[

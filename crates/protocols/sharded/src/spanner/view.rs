@@ -10,8 +10,8 @@ use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     Rule, SearchPlan, Setting, Text, World,
     inspect::{
-        Arrangement, Board, BoardRow, Cell, Face, Icon, LaneOwners, LanesInfo, PictureInfo, StrokeKind, TimerPurpose,
-        Tone,
+        Arrangement, Cell, Face, Icon, LaneOwners, LanesInfo, PictureInfo, StateRow, StateTable, StrokeKind,
+        TimerPurpose, Tone,
     },
     text,
 };
@@ -219,7 +219,7 @@ impl Inspect for Spanner {
         }]
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let row = |node: NodeRef<'_, Self>| {
             let versions = tablet(&node).into_iter().flat_map(|it| it.versions.iter().rev().take(4));
             let versions = versions.map(|it| text!("spanner-version", value = it.value, timestamp = it.timestamp));
@@ -227,9 +227,9 @@ impl Inspect for Spanner {
                 let id = if open.has_write_lock() { "spanner-write-lock" } else { "spanner-read-lock" };
                 (open.has_write_lock() || open.has_read_lock).then(|| text!(id, client = tx.client))
             });
-            BoardRow { node: node.id, cells: vec![Cell::plain(versions), Cell::plain(locks)] }
+            StateRow { node: node.id, cells: vec![Cell::plain(versions), Cell::plain(locks)] }
         };
-        vec![Board::new(Self::TEXTS, "versions", &["versions", "locks"], world.servers().map(row))]
+        vec![StateTable::new(Self::TEXTS, "versions", &["versions", "locks"], world.servers().map(row))]
     }
 
     const FACTS: &'static [(&'static str, &'static str)] = &[

@@ -5,7 +5,7 @@ use core::ops::RangeInclusive;
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     Rule, SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Load, PictureInfo, Tone},
+    inspect::{Arrangement, Cell, Face, Icon, Load, PictureInfo, StateRow, StateTable, Tone},
     text,
 };
 
@@ -133,17 +133,17 @@ impl Inspect for Search {
         shared::describe(note)
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let row = |node: NodeRef<'_, Self>| {
             let lines = match node.state? {
                 State::Shard(shard) => postings(shard, node.disk),
                 State::Users(users) => results(last_page(users)?),
                 State::Coordinator(_) => return None,
             };
-            Some(BoardRow { node: node.id, cells: vec![Cell::plain(lines)] })
+            Some(StateRow { node: node.id, cells: vec![Cell::plain(lines)] })
         };
         let nodes = world.members().client_ids().chain(world.members().server_ids());
-        vec![Board::new("search", "index", &["contents"], nodes.filter_map(|id| row(world.node(id))))]
+        vec![StateTable::new("search", "index", &["contents"], nodes.filter_map(|id| row(world.node(id))))]
     }
 
     const FACTS: &'static [(&'static str, &'static str)] = &[

@@ -109,7 +109,7 @@ impl StrokeKind {
 
 /// A table of what nodes know, with one row per node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Board {
+pub struct StateTable {
     /// Its ID, such as `acceptors`.
     pub id: String,
     /// Its name, short enough for a tab.
@@ -119,12 +119,12 @@ pub struct Board {
     /// The titles of the columns, except the one with the nodes' names.
     pub columns: Vec<Text>,
     /// The rows, each with one cell per column.
-    pub rows: Vec<BoardRow>,
+    pub rows: Vec<StateRow>,
 }
 
-impl Board {
+impl StateTable {
     /// Creates a table. Its texts are [`view_title`] and [`view_about`], and `{prefix}-board-{column}` for each column.
-    pub fn new(prefix: &str, id: &str, columns: &[&str], rows: impl Iterator<Item = BoardRow>) -> Self {
+    pub fn new(prefix: &str, id: &str, columns: &[&str], rows: impl Iterator<Item = StateRow>) -> Self {
         let column = |name: &&str| Text::new(format!("{prefix}-board-{name}"));
         let (title, about) = (view_title(prefix, id), view_about(prefix, id));
         Self { id: id.to_owned(), title, about, columns: columns.iter().map(column).collect(), rows: rows.collect() }
@@ -133,14 +133,14 @@ impl Board {
 
 /// What one node knows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct BoardRow {
+pub struct StateRow {
     /// The node.
     pub node: NodeId,
     /// Its cells, one per column.
     pub cells: Vec<Cell>,
 }
 
-/// One cell of a [`Board`].
+/// One cell of a [`StateTable`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cell {
     /// Its lines of text, or nothing if the cell is empty.

@@ -4,7 +4,7 @@ use core::any::Any;
 
 use quorum_kernel::{
     Channel, FaultModel, LabProtocol, LastingFault, Members, Mode, NodeId, Status, Text, World, digest,
-    inspect::{Arrangement, Board, Cargo, Dial, Face, Field, Picture, PictureSource, Ring, Slot, Tally},
+    inspect::{Arrangement, Cargo, Dial, Face, Field, Picture, PictureSource, Ring, Slot, StateTable, Tally},
 };
 
 use crate::erased::{ErasedLabel, ErasedValue, downcast};
@@ -79,7 +79,7 @@ pub trait AnyWorld: Any {
 
     fn arrangement(&self) -> Arrangement;
     fn tallies(&self) -> Vec<Tally>;
-    fn boards(&self) -> Vec<Board>;
+    fn state_tables(&self) -> Vec<StateTable>;
     fn ring(&self) -> Option<Ring>;
     fn dials(&self) -> Vec<Dial>;
     fn picture(&self, around: &Surroundings<'_>) -> Option<Picture>;
@@ -205,8 +205,8 @@ impl<P: LabProtocol> AnyWorld for World<P> {
         P::tallies(self)
     }
 
-    fn boards(&self) -> Vec<Board> {
-        P::boards(self)
+    fn state_tables(&self) -> Vec<StateTable> {
+        P::state_tables(self)
     }
 
     fn ring(&self) -> Option<Ring> {

@@ -31,7 +31,7 @@ pub fn tabs(open_run: &OpenRun) -> Vec<ViewTab> {
     tabs.extend(world.ring().map(|ring| tab(RING, ring.title)));
     let drawn = protocol.lanes.filter(|lanes| clients || lanes.who != LaneOwners::Clients);
     tabs.extend(drawn.map(|lanes| tab(lanes.id, view_title(protocol.texts, lanes.id))));
-    tabs.extend(world.boards().into_iter().map(|board| tab(&board.id, board.title)));
+    tabs.extend(world.state_tables().into_iter().map(|table| tab(&table.id, table.title)));
     tabs.extend(protocol.charts.iter().map(|chart| tab(chart.id, view_title(protocol.texts, chart.id))));
     tabs
 }
@@ -70,6 +70,6 @@ pub fn open(open_run: &OpenRun, tabs: &[ViewTab]) -> Option<OpenView> {
         let ring = run.world().ring()?;
         return without_findings(ring.about.clone(), ViewBody::Ring(ring));
     }
-    let board = run.world().boards().into_iter().find(|board| board.id == id)?;
-    without_findings(board.about.clone(), ViewBody::Board(board))
+    let table = run.world().state_tables().into_iter().find(|table| table.id == id)?;
+    without_findings(table.about.clone(), ViewBody::Board(table))
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use quorum_kernel::{
     NodeId, Text,
-    inspect::{Board, Item, Picture, Ring, Tone},
+    inspect::{Item, Picture, Ring, StateTable, Tone},
 };
 use serde::{Deserialize, Serialize};
 
@@ -69,7 +69,7 @@ pub enum ViewBody {
     /// One lane per node, over time.
     Lanes(LanesView),
     /// A table with one row per node.
-    Board(Board),
+    Board(StateTable),
     /// A ring with the positions of keys and nodes.
     Ring(Ring),
     /// A bar chart.

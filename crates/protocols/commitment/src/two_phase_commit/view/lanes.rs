@@ -2,7 +2,7 @@
 
 use quorum_kernel::{
     Inspect, NodeId, NodeRef, Text, TraceEvent, World,
-    inspect::{Board, BoardRow, Cell, Stroke, StrokeKind, Tone},
+    inspect::{Cell, StateRow, StateTable, Stroke, StrokeKind, Tone},
     text,
 };
 
@@ -63,11 +63,11 @@ fn note(node: NodeId, note: &Note) -> Vec<StrokeKind> {
 }
 
 /// The servers' logs, one row per server, with its balance and what it has to remember.
-pub fn logs(world: &World<TwoPhaseCommit>) -> Board {
-    Board::new(TwoPhaseCommit::TEXTS, "logs", &["holds", "open", "log"], world.servers().map(|node| row(&node)))
+pub fn logs(world: &World<TwoPhaseCommit>) -> StateTable {
+    StateTable::new(TwoPhaseCommit::TEXTS, "logs", &["holds", "open", "log"], world.servers().map(|node| row(&node)))
 }
 
-fn row(node: &NodeRef<'_, TwoPhaseCommit>) -> BoardRow {
+fn row(node: &NodeRef<'_, TwoPhaseCommit>) -> StateRow {
     let disk = node.disk;
     let is_coordinator = node.id == COORDINATOR;
     let balance = (!is_coordinator).then(|| text!("tpc-board-number", n = disk.balance()));
@@ -80,7 +80,7 @@ fn row(node: &NodeRef<'_, TwoPhaseCommit>) -> BoardRow {
     let line = |(record, is_saved): (&Record, bool)| {
         text!(if is_saved { "tpc-board-record" } else { "tpc-board-unforced" }, record = explain::record(record))
     };
-    BoardRow {
+    StateRow {
         node: node.id,
         cells: vec![Cell::plain(balance), Cell::toned(open, tone), Cell::plain(records.map(line))],
     }

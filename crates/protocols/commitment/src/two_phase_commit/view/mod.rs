@@ -10,7 +10,7 @@ use quorum_common::{client, session::Call};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan, Setting,
     StableHasher, Text, TraceEvent, World,
-    inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, PictureInfo, Stroke, Tally, Tone},
+    inspect::{Arrangement, Face, Icon, LaneOwners, LanesInfo, PictureInfo, StateTable, Stroke, Tally, Tone},
     text,
 };
 
@@ -115,7 +115,7 @@ impl Inspect for TwoPhaseCommit {
         lanes::strokes(world, event)
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         vec![lanes::logs(world)]
     }
 

@@ -1,8 +1,8 @@
 //! How the lab shows etcd, and what people can choose.
 
-mod board;
 mod picture;
 pub mod predicate;
+mod state_table;
 
 use std::ops::RangeInclusive;
 
@@ -13,7 +13,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan, Setting,
     Text, World,
-    inspect::{Arrangement, Board, Face, Icon, Look, PictureInfo, Slot, Tone},
+    inspect::{Arrangement, Face, Icon, Look, PictureInfo, Slot, StateTable, Tone},
     text,
 };
 use quorum_raft::{complete as raft, raft::generic};
@@ -162,8 +162,8 @@ impl Inspect for Etcd {
         describe::slots(state.and_then(State::server).map(|server| &server.replica.log), &disk.log)
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
-        vec![board::databases(world)]
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
+        vec![state_table::databases(world)]
     }
 
     const FACTS: &'static [(&'static str, &'static str)] = &[
@@ -176,7 +176,7 @@ impl Inspect for Etcd {
     ];
 
     fn fact(node: &NodeRef<'_, Self>, name: &str, key: &str) -> Vec<String> {
-        let (store, client) = (board::saved_store(node.disk), node.state.and_then(State::client));
+        let (store, client) = (state_table::saved_store(node.disk), node.state.and_then(State::client));
         match name {
             "value" => store.keys.get(key).iter().map(|it| it.value.to_string()).collect(),
             "revision" => vec![store.revision.to_string()],

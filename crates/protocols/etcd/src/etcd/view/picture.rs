@@ -7,7 +7,7 @@ use quorum_kernel::{
     text,
 };
 
-use super::board::saved_store;
+use super::state_table::saved_store;
 use crate::etcd::{
     Etcd,
     database::{Answer, Command},

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use quorum_kernel::{
     Inspect, NodeId, NodeRef, Rule, Text, World,
-    inspect::{self, Board, BoardRow, Cell, Face, Field, Icon, Slot, Tone},
+    inspect::{self, Cell, Face, Field, Icon, Slot, StateRow, StateTable, Tone},
     text,
 };
 
@@ -89,7 +89,7 @@ impl Inspect for CausalBroadcast {
         (skipped as u64 + 1..).zip(posts).map(slot).collect()
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let line = |post: &Arc<Post>| match Timestamp::visible(world.config(), post.lamport, &post.vector) {
             Some(time) => text!("causal-broadcast-line-at", author = post.author, post = *post.text, time),
             None => text!("causal-broadcast-line", author = post.author, post = *post.text),
@@ -99,9 +99,9 @@ impl Inspect for CausalBroadcast {
             let shown = Cell::plain(chat.iter_from(chat.len().saturating_sub(BOARD_POSTS)).map(line));
             let lines = held_back.iter().take(BOARD_POSTS).map(line).collect();
             let waiting = Cell { lines, tone: (!held_back.is_empty()).then_some(Tone::Ask) };
-            BoardRow { node: node.id, cells: vec![shown, waiting] }
+            StateRow { node: node.id, cells: vec![shown, waiting] }
         });
-        vec![Board::new(Self::TEXTS, "chats", &["shown", "held-back"], rows)]
+        vec![StateTable::new(Self::TEXTS, "chats", &["shown", "held-back"], rows)]
     }
 
     const FACTS: &'static [(&'static str, &'static str)] = &[("chat", "The posts that a node has shown, in order.")];

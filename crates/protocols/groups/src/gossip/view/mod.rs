@@ -8,7 +8,7 @@ use quorum_common::client;
 use quorum_kernel::{
     Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, Rule, SearchPlan,
     Setting, Text, World,
-    inspect::{Board, BoardRow, Cell, Chart, ChartInfo, Face, Icon, Tone},
+    inspect::{Cell, Chart, ChartInfo, Face, Icon, StateRow, StateTable, Tone},
     text,
 };
 
@@ -106,13 +106,13 @@ impl Inspect for Gossip {
         note.is_routine()
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let rows = world.servers().map(|node| {
             let cell = |(health, tone)| cell(node.state.and_then(State::member), health, tone);
             let columns = [(Health::Alive, Tone::Grant), (Health::Suspected, Tone::Ask), (Health::Dead, Tone::Refuse)];
-            BoardRow { node: node.id, cells: columns.map(cell).into() }
+            StateRow { node: node.id, cells: columns.map(cell).into() }
         });
-        vec![Board::new(Self::TEXTS, "lists", &["alive", "suspected", "dead"], rows)]
+        vec![StateTable::new(Self::TEXTS, "lists", &["alive", "suspected", "dead"], rows)]
     }
 
     fn sample_requests() -> &'static [&'static str] {

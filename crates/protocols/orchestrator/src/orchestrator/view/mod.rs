@@ -9,7 +9,7 @@ use core::ops::RangeInclusive;
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan, Setting,
     Text, World,
-    inspect::{Arrangement, Board, Face, Field, PictureInfo, Slot, TimerPurpose, fields},
+    inspect::{Arrangement, Face, Field, PictureInfo, Slot, StateTable, TimerPurpose, fields},
     text,
 };
 
@@ -151,7 +151,7 @@ impl Inspect for Orchestrator {
         note.clone()
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         vec![stage::board(world)]
     }
 

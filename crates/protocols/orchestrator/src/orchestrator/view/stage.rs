@@ -3,7 +3,7 @@
 use quorum_common::client;
 use quorum_kernel::{
     NodeId, NodeRef, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Tone},
+    inspect::{Arrangement, Cell, Face, Icon, StateRow, StateTable, Tone},
     text,
 };
 
@@ -71,7 +71,7 @@ fn concern(controller: &Controller, server: NodeId) -> Text {
 }
 
 /// A table of each server's copy of the pods, next to what really runs.
-pub fn board(world: &World<Orchestrator>) -> Board {
+pub fn board(world: &World<Orchestrator>) -> StateTable {
     let (config, newest) = (world.config(), spec::stored(world).version);
     let row = |node: NodeRef<'_, Orchestrator>| {
         let objects = if config.stores().contains(node.id) {
@@ -90,9 +90,9 @@ pub fn board(world: &World<Orchestrator>) -> Board {
         });
         let running =
             node.disk.containers.iter().map(|(pod, uid)| text!("orchestrator-container", pod = *pod, uid = *uid));
-        BoardRow { node: node.id, cells: vec![version, Cell::plain(sets.chain(pods)), Cell::plain(running)] }
+        StateRow { node: node.id, cells: vec![version, Cell::plain(sets.chain(pods)), Cell::plain(running)] }
     };
-    Board::new("orchestrator", "pods", &["version", "pods", "containers"], world.servers().map(row))
+    StateTable::new("orchestrator", "pods", &["version", "pods", "containers"], world.servers().map(row))
 }
 
 fn describe_pod((&pod, &Pod { uid, node: kubelet, terminating }): (&PodName, &Pod)) -> Text {

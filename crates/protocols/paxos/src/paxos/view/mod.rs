@@ -1,15 +1,15 @@
 //! How the lab shows Paxos and searches it.
 
-mod board;
 pub(super) mod picture;
 pub mod predicate;
+mod state_table;
 
 use core::cmp::Reverse;
 
 use quorum_kernel::{
     BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule,
     SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, PictureInfo, StrokeKind, Tally, Tone},
+    inspect::{Arrangement, Face, Icon, LaneOwners, LanesInfo, PictureInfo, StateTable, StrokeKind, Tally, Tone},
     text,
 };
 
@@ -203,8 +203,8 @@ impl Inspect for Paxos {
         }
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
-        vec![board::acceptors(world)]
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
+        vec![state_table::acceptors(world)]
     }
 
     /// The answers for each competing ballot, in the order of their proposers.

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{
     Inspect, NodeId, Text, TraceEvent, World,
-    inspect::{Board, BoardRow, Cell, Stroke, StrokeKind, Tone},
+    inspect::{Cell, StateRow, StateTable, Stroke, StrokeKind, Tone},
     text,
 };
 
@@ -34,23 +34,23 @@ pub fn strokes(event: &TraceEvent<HashRing>) -> Vec<Stroke> {
 }
 
 /// The keys that each server stores, one row per server.
-pub fn holdings(world: &World<HashRing>) -> Board {
+pub fn holdings(world: &World<HashRing>) -> StateTable {
     let rows = world.servers().map(|server| row(world, server.id, server.disk));
-    Board::new(HashRing::TEXTS, "holdings", &["view", "share", "holds"], rows)
+    StateTable::new(HashRing::TEXTS, "holdings", &["view", "share", "holds"], rows)
 }
 
-fn row(world: &World<HashRing>, node: NodeId, disk: &Disk) -> BoardRow {
+fn row(world: &World<HashRing>, node: NodeId, disk: &Disk) -> StateRow {
     let view = disk.view(world.config());
     let newest = explain::newest(world);
     let tone = if view.epoch < newest.epoch { Tone::Refuse } else { Tone::Calm };
     let known = Cell::toned([explain::view(view)], tone);
     if node == VIEW_COORDINATOR {
-        return BoardRow { node, cells: vec![known, Cell::plain([]), Cell::plain([])] };
+        return StateRow { node, cells: vec![known, Cell::plain([]), Cell::plain([])] };
     }
     let share = view.members.has(node).then(|| share(world, view, node));
     let items = disk.items.iter();
     let held = items.map(|(key, Item { value, version })| text!("hash-ring-board-item", key, value, version));
-    BoardRow { node, cells: vec![known, Cell::plain(share), Cell::plain(held)] }
+    StateRow { node, cells: vec![known, Cell::plain(share), Cell::plain(held)] }
 }
 
 /// A member's share of the key space, in percent.

@@ -14,7 +14,7 @@ use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, Rule, SearchPlan,
     Setting, Text, TraceEvent, World,
     inspect::{
-        Arrangement, Board, Chart, ChartInfo, Face, Field, Icon, LaneOwners, LanesInfo, Ring, Stroke, Tally, Tone,
+        Arrangement, Chart, ChartInfo, Face, Field, Icon, LaneOwners, LanesInfo, Ring, StateTable, Stroke, Tally, Tone,
     },
     operation::Meaning,
     text,
@@ -110,7 +110,7 @@ impl Inspect for HashRing {
         lanes::strokes(event)
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         vec![lanes::holdings(world)]
     }
 

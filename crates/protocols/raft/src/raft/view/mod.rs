@@ -1,8 +1,8 @@
 //! How the lab shows Raft and searches it.
 
-mod board;
 pub(super) mod picture;
 pub mod predicate;
+mod state_table;
 
 use core::cmp::Reverse;
 
@@ -10,7 +10,7 @@ use quorum_common::machine::{self, Answer, Command};
 use quorum_kernel::{
     BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule,
     SearchPlan, Setting, Text, World,
-    inspect::{Board, Face, Icon, LaneOwners, LanesInfo, PictureInfo, Slot, StrokeKind, Tally, Tone},
+    inspect::{Face, Icon, LaneOwners, LanesInfo, PictureInfo, Slot, StateTable, StrokeKind, Tally, Tone},
     operation::Meaning,
     text,
 };
@@ -204,8 +204,8 @@ impl Inspect for Raft {
         }
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
-        vec![board::logs(world)]
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
+        vec![state_table::logs(world)]
     }
 
     /// The votes for the candidates in the newest term, until one of them wins.

@@ -1,16 +1,16 @@
 //! How the lab shows Zab and searches it.
 
-mod board;
 pub mod describe;
 pub(super) mod picture;
 pub mod predicate;
+mod state_table;
 mod tally;
 
 use quorum_common::machine::{self, Answer, Command};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Mutant, NodeId, NodeRef, Rule, SearchPlan, Setting, Text,
     World,
-    inspect::{Board, Face, LaneOwners, LanesInfo, PictureInfo, Slot, StrokeKind, Tally, Tone},
+    inspect::{Face, LaneOwners, LanesInfo, PictureInfo, Slot, StateTable, StrokeKind, Tally, Tone},
     operation::Meaning,
     text,
 };
@@ -140,8 +140,8 @@ impl Inspect for Zab {
         }]
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
-        vec![board::histories(world)]
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
+        vec![state_table::histories(world)]
     }
 
     fn tallies(world: &World<Self>) -> Vec<Tally> {

@@ -9,7 +9,7 @@ use quorum_common::{client, coordination};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, Kinds, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan,
     Setting, Text, World,
-    inspect::{self, Arrangement, Board, BoardRow, Cell, Face, Field, Icon, Look, PictureInfo, Slot, Tone},
+    inspect::{self, Arrangement, Cell, Face, Field, Icon, Look, PictureInfo, Slot, StateRow, StateTable, Tone},
     text,
 };
 
@@ -138,9 +138,9 @@ impl Inspect for ZooKeeper {
         Some(text!("zab-era", epoch, node))
     }
 
-    fn boards(world: &World<Self>) -> Vec<Board> {
+    fn state_tables(world: &World<Self>) -> Vec<StateTable> {
         let rows = world.config().zab.members.server_ids().map(|id| row(&world.node(id)));
-        vec![Board::new(Self::TEXTS, "znodes", &["znodes", "sessions", "watches"], rows)]
+        vec![StateTable::new(Self::TEXTS, "znodes", &["znodes", "sessions", "watches"], rows)]
     }
 
     const FACTS: &'static [(&'static str, &'static str)] = &[
@@ -219,7 +219,7 @@ pub(super) fn client_face(client: &Client) -> Face {
 }
 
 /// A server's znodes, its open sessions and its clients' watches.
-fn row(node: &NodeRef<'_, ZooKeeper>) -> BoardRow {
+fn row(node: &NodeRef<'_, ZooKeeper>) -> StateRow {
     let (mut znodes, mut sessions, mut watches) = (Vec::new(), Vec::new(), Vec::new());
     if let Some(State::Server(server)) = node.state {
         // The znodes that exist from the start have no data.
@@ -234,5 +234,5 @@ fn row(node: &NodeRef<'_, ZooKeeper>) -> BoardRow {
             );
         }
     }
-    BoardRow { node: node.id, cells: [znodes, sessions, watches].map(Cell::plain).into() }
+    StateRow { node: node.id, cells: [znodes, sessions, watches].map(Cell::plain).into() }
 }

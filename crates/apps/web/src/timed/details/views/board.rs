@@ -1,6 +1,6 @@
 //! A table with one row per node, which shows what the node knows.
 
-use quorum_kernel::inspect::{Board, BoardRow, Cell};
+use quorum_kernel::inspect::{Cell, StateRow, StateTable};
 use quorum_scene::{NodeStatus, Scene};
 use quorum_text::say;
 use yew::{Html, html};
@@ -10,7 +10,7 @@ use crate::{
     widgets::{draw_icon, role_icon, tone_class},
 };
 
-pub fn board(scene: &Scene, board: &Board) -> Html {
+pub fn board(scene: &Scene, board: &StateTable) -> Html {
     html! {
         <table class="board" data-board={board.id.clone()}>
             <caption class="sr">{ say(&board.title) }</caption>
@@ -25,7 +25,7 @@ pub fn board(scene: &Scene, board: &Board) -> Html {
     }
 }
 
-fn row(scene: &Scene, row: &BoardRow) -> Html {
+fn row(scene: &Scene, row: &StateRow) -> Html {
     let node = node_of(scene, row.node);
     let down = node.is_some_and(|node| node.status == NodeStatus::Down);
     let tone = node.filter(|_| !down).map_or("tone-down", |node| tone_class(node.tone));

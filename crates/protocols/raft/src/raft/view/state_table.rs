@@ -3,7 +3,7 @@
 
 use quorum_kernel::{
     Inspect, NodeRef, World,
-    inspect::{Board, BoardRow, Cell, Tone},
+    inspect::{Cell, StateRow, StateTable, Tone},
     text,
 };
 
@@ -13,12 +13,12 @@ use crate::raft::{Index, Raft, Role};
 /// The maximum number of entries in one cell. Only the newest are shown.
 const ENTRIES_SHOWN: Index = 6;
 
-pub fn logs(world: &World<Raft>) -> Board {
+pub fn logs(world: &World<Raft>) -> StateTable {
     let rows = world.servers().map(|node| row(&node, picture::committed(world, node.id)));
-    Board::new(Raft::TEXTS, "logs", &["term", "vote", "committed", "open"], rows)
+    StateTable::new(Raft::TEXTS, "logs", &["term", "vote", "committed", "open"], rows)
 }
 
-fn row(node: &NodeRef<'_, Raft>, committed: Index) -> BoardRow {
+fn row(node: &NodeRef<'_, Raft>, committed: Index) -> StateRow {
     let (server, log) = (node.state.and_then(|state| state.server()), &node.disk.log);
     let entries = |from: Index, to: Index| {
         let first = from.max((to + 1).saturating_sub(ENTRIES_SHOWN));
@@ -38,7 +38,7 @@ fn row(node: &NodeRef<'_, Raft>, committed: Index) -> BoardRow {
         Some(Role::Candidate(_)) => Tone::Ask,
         _ => Tone::Calm,
     };
-    BoardRow {
+    StateRow {
         node: node.id,
         cells: vec![
             Cell::toned([text!("raft-board-number", n = node.disk.term)], tone),

@@ -2,23 +2,23 @@
 
 use quorum_kernel::{
     Inspect, NodeRef, World,
-    inspect::{Board, BoardRow, Cell, Tone},
+    inspect::{Cell, StateRow, StateTable, Tone},
     text,
 };
 
 use super::picture::vote;
 use crate::paxos::Paxos;
 
-pub fn acceptors(world: &World<Paxos>) -> Board {
+pub fn acceptors(world: &World<Paxos>) -> StateTable {
     let rows = acceptors_of(world).map(|node| row(world, &node));
-    Board::new(Paxos::TEXTS, "acceptors", &["promised", "accepted", "knows"], rows)
+    StateTable::new(Paxos::TEXTS, "acceptors", &["promised", "accepted", "knows"], rows)
 }
 
 fn acceptors_of(world: &World<Paxos>) -> impl Iterator<Item = NodeRef<'_, Paxos>> {
     world.servers().filter(|node| world.config().accepts(node.id))
 }
 
-fn row(world: &World<Paxos>, node: &NodeRef<'_, Paxos>) -> BoardRow {
+fn row(world: &World<Paxos>, node: &NodeRef<'_, Paxos>) -> StateRow {
     let promised = node.disk.promised.map(|ballot| text!("paxos-board-ballot", ballot));
     let accepted = vote(node.disk).map(|own @ (value, ballot)| {
         let Some(ballot) = ballot else { return Cell::toned([text!("paxos-board-value", value)], Tone::Lead) };
@@ -30,5 +30,5 @@ fn row(world: &World<Paxos>, node: &NodeRef<'_, Paxos>) -> BoardRow {
     let chosen = node.state.and_then(|state| state.server()?.chosen.as_ref());
     let knows = chosen.map(|value| Cell::toned([text!("paxos-board-value", value)], Tone::Grant));
     let or_empty = |cell: Option<Cell>| cell.unwrap_or_else(|| Cell::plain([]));
-    BoardRow { node: node.id, cells: vec![Cell::plain(promised), or_empty(accepted), or_empty(knows)] }
+    StateRow { node: node.id, cells: vec![Cell::plain(promised), or_empty(accepted), or_empty(knows)] }
 }

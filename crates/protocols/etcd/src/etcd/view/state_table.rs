@@ -2,7 +2,7 @@
 
 use quorum_kernel::{
     NodeRef, World,
-    inspect::{Board, BoardRow, Cell},
+    inspect::{Cell, StateRow, StateTable},
     text,
 };
 
@@ -20,12 +20,12 @@ pub fn saved_store(disk: &Disk) -> Store {
     disk.log.snapshot.as_ref().map(|snapshot| snapshot.machine.service.store.clone()).unwrap_or_default()
 }
 
-pub fn databases(world: &World<Etcd>) -> Board {
+pub fn databases(world: &World<Etcd>) -> StateTable {
     let rows = world.servers().filter(|node| world.config().runs_etcd(node.id)).map(|node| row(&node));
-    Board::new("etcd", "data", &["index", "revision", "keys", "queue"], rows)
+    StateTable::new("etcd", "data", &["index", "revision", "keys", "queue"], rows)
 }
 
-fn row(node: &NodeRef<'_, Etcd>) -> BoardRow {
+fn row(node: &NodeRef<'_, Etcd>) -> StateRow {
     let (store, index) = (saved_store(node.disk), node.disk.log.snapshot_index());
     let keys = store.keys.values().filter(|it| !it.key.starts_with(LOCK)).take(KEYS_SHOWN);
     let queue = store.by_age(LOCK).into_iter().take(KEYS_SHOWN);
@@ -37,5 +37,5 @@ fn row(node: &NodeRef<'_, Etcd>) -> BoardRow {
         ),
         Cell::plain(queue.map(|it| text!("etcd-board-waiter", client = *it.value, revision = it.create_revision))),
     ];
-    BoardRow { node: node.id, cells }
+    StateRow { node: node.id, cells }
 }

@@ -3,7 +3,7 @@
 
 use quorum_kernel::{
     Inspect, NodeRef, World,
-    inspect::{Board, BoardRow, Cell, Tone},
+    inspect::{Cell, StateRow, StateTable, Tone},
     text,
 };
 
@@ -12,12 +12,12 @@ use crate::zab::{Epoch, Index, LeaderPhase, Leading, Role, Zab, spec::explain};
 /// How many transactions of each history are shown. These are the newest ones.
 const SHOWN: Index = 6;
 
-pub fn histories(world: &World<Zab>) -> Board {
+pub fn histories(world: &World<Zab>) -> StateTable {
     let rows = world.servers().map(|node| row(&node));
-    Board::new(Zab::TEXTS, "histories", &["accepted", "current", "delivered", "open"], rows)
+    StateTable::new(Zab::TEXTS, "histories", &["accepted", "current", "delivered", "open"], rows)
 }
 
-fn row(node: &NodeRef<'_, Zab>) -> BoardRow {
+fn row(node: &NodeRef<'_, Zab>) -> StateRow {
     let server = node.state.and_then(|state| state.server());
     let (history, length) = (&node.disk.history, node.disk.history.length());
     let snapshot = history.snapshot().map_or(0, |snapshot| snapshot.length);
@@ -35,7 +35,7 @@ fn row(node: &NodeRef<'_, Zab>) -> BoardRow {
         _ => Tone::Calm,
     };
     let epoch = |epoch: Epoch| text!("zab-board-number", n = epoch);
-    BoardRow {
+    StateRow {
         node: node.id,
         cells: vec![
             Cell::plain([epoch(node.disk.accepted_epoch)]),
