@@ -179,6 +179,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
 
     pub(super) fn new_id(&mut self) -> TxId {
         self.state.begun += 1;
+        // The ID includes the boot count, because a participant would mistake a reused ID for the old transaction.
         let boot = if self.config.bugs.reuses_ids { 1 } else { self.disk().boots };
         let tx = TxId { boot, number: self.state.begun, retry: 0 };
         assert!(self.state.committing.last().is_none_or(|(last, _)| *last < tx), "transaction IDs increase");
@@ -238,7 +239,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         self.audit(tx);
     }
 
-    /// Counts a yes vote, and commits once all participants have voted yes.
+    /// Counts a yes vote, and commits once all participants have voted yes. A participant that hasn't voted yes can
+    /// still abort, and then only half of the transfer would happen.
     fn yes(&mut self, from: NodeId, tx: TxId) {
         // A vote can't change a decision. If the voter misses that decision, it will ask for it.
         let Some(collecting) = self.state.collecting.get_mut(&tx) else { return };
@@ -251,7 +253,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     }
 
     /// Phase two, if all voted yes: forces the commit record, and then tells all participants (R* §2.1). The record is
-    /// the commit.
+    /// the commit. If a message left first, a crash could erase the decision after one participant has committed, and
+    /// the other would be told to abort.
     pub(super) fn commit(&mut self, tx: TxId) {
         // A transaction is only decided once.
         let Some(collecting) = self.stop_collecting(tx) else { return };
@@ -335,11 +338,13 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     }
 
     /// Votes didn't arrive in time. A coordinator that hasn't decided can abort on its own (BHG §7.4, timeout actions).
+    /// Silence can't count as a yes, because the missing vote can be a no.
     fn votes_timed_out(&mut self) {
         self.fx.rule("abort");
         let overdue = self.state.collecting.iter().filter(|(_, collecting)| !collecting.is_new);
         let overdue: Vec<TxId> = overdue.map(|(tx, _)| *tx).collect();
         for tx in overdue {
+            // After a pre-commit, it's too late to abort, because the participants may have committed on their own.
             if self.is_pre_committed(tx) && !self.config.bugs.aborts_after_pre_commit {
                 self.commit_or_repeat(tx);
             } else if self.config.bugs.silence_is_yes {
@@ -357,7 +362,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     }
 
     /// Counts an acknowledgement. Once all participants have acknowledged, none of them will ask again, so the
-    /// coordinator writes an end record and forgets the transaction (R* §2.1).
+    /// coordinator writes an end record and forgets the transaction (R* §2.1). If it forgot earlier, a participant in
+    /// doubt would get the presumed outcome, which can be the wrong one.
     fn acknowledged(&mut self, from: NodeId, tx: TxId) {
         // A resent commit is acknowledged again, possibly after we've forgotten the transaction.
         let Some(missing) = self.state.committing.get_mut(&tx).or(self.state.aborting.get_mut(&tx)) else { return };
@@ -392,9 +398,11 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         }
     }
 
-    /// Answers a participant in doubt. If the coordinator knows nothing about a transaction, it presumes the outcome (R* §3).
+    /// Answers a participant in doubt. If the coordinator knows nothing about a transaction, it presumes the outcome
+    /// (R* §3). That's safe, because it remembers the other outcome for as long as a participant can be in doubt.
     fn inquiry(&mut self, from: NodeId, tx: TxId) {
         let cases = self.config.cases;
+        // An open transaction has no presumed outcome, because the missing votes can still decide it either way.
         if self.state.collecting.contains_key(&tx) && !self.config.bugs.answers_before_deciding {
             return match cases.collecting.flatten() {
                 // There's no decision yet. The participant will be told, or its next inquiry will be answered.

@@ -101,7 +101,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     }
 
     /// Votes. A participant that can commit forces a prepare record and then votes yes. One that can't writes an abort
-    /// record, votes no, and has nothing more to do (R* §2.1, §3).
+    /// record, votes no, and has nothing more to do (R* §2.1, §3). A yes can lead to a commit at any time, so the
+    /// participant has to be able to commit even after a crash.
     fn vote(&mut self, tx: TxId, prepared: Prepared) {
         let vote = self.choose_vote(prepared.delta);
         self.fx.note(Note::Voted { tx, vote });
@@ -111,6 +112,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
             self.write(Record::Prepared { tx, prepared }, !self.config.bugs.forgets_yes);
             self.fx.send(COORDINATOR, Message::Yes(tx));
             self.start_inquire_timer();
+            // The money doesn't move yet, because the other participant can still vote no.
             if self.config.bugs.commits_own_half {
                 self.carry_out(tx);
             }
@@ -130,6 +132,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     /// transaction ends, because the reason for the yes must stay true. Any transfer that comes meanwhile gets a no,
     /// unless it can wait (`locks.rs`).
     pub(super) fn choose_vote(&self, delta: i64) -> Vote {
+        // An audit can't read past a transfer's lock, because the other account can already show that transfer.
         if self.config.bugs.reads_past_locks && delta == 0 {
             return Vote::Yes;
         }
@@ -150,7 +153,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
         if disk.balance() + delta < 0 { Vote::InsufficientFunds } else { Vote::Yes }
     }
 
-    /// An audit reads the account and locks it against transfers.
+    /// An audit reads the account and locks it against transfers. Otherwise, a transfer could commit between two reads,
+    /// and the total would miss its money or count it twice.
     fn read(&mut self, tx: TxId) {
         self.fx.rule("audit");
         let vote = if self.disk().state_of(tx).is_some() { Vote::Late } else { self.choose_vote(0) };
@@ -188,6 +192,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
         self.fx.rule("finish");
         match self.disk().state_of(tx) {
             Some(TransactionState::InDoubt(prepared)) => {
+                // The balance isn't checked again, because the other participant may already have committed its half.
                 if self.config.bugs.rechecks_at_commit {
                     self.commit_if_covered(tx, prepared.delta);
                 } else {

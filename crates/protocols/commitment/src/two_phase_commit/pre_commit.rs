@@ -77,7 +77,8 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
         }
     }
 
-    /// The timer has expired, and no server has answered our last inquiry.
+    /// The timer has expired, and no server has answered our last inquiry. Silence isn't a reason to abort, because the
+    /// other two servers may have committed.
     pub(super) fn time_out_alone(&mut self) {
         let rule = self.config.cases.termination;
         for tx in Vec::from_iter(self.disk().in_doubt.keys().copied()) {

@@ -67,11 +67,13 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         self.fx.rule("ask");
         assert!(self.state.waiting > 0, "a client only asks for the lock if it has work");
         assert!(matches!(self.state.phase, Phase::Idle | Phase::Waiting), "a client makes one attempt at a time");
+        // With an old token, a delayed release from an earlier attempt could delete this attempt's key.
         self.state.number += 1;
         let token = self.newest_token();
         let trying = Trying { token, granted: BTreeSet::new(), refused: BTreeSet::new(), fence: 0 };
         self.state.phase = Phase::Trying(trying);
-        // Step 1, “gets the current time”: the lock's time starts to run before the first request is sent.
+        // Step 1, “gets the current time”: the lock's time starts to run before the first request is sent. A key's time
+        // to live starts before the answer arrives, so a client that counted from the answer would outlast its key.
         if !self.config.bugs.ignores_elapsed {
             self.fx.set_timer(Timer::Valid, self.config.validity());
         }
@@ -109,6 +111,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         self.fx.rule("hold");
         match outcome {
             Outcome::Granted { fence } => {
+                // Each server counts once, or two clients could each hold the lock with a minority.
                 if !trying.granted.insert(from) && self.config.bugs.counts_duplicates {
                     trying.granted.extend(self.config.stores().find(|id| !trying.granted.contains(id)));
                 }
@@ -138,7 +141,8 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     }
 
     /// Steps 3 and 4: "if and only if the client was able to acquire the lock in the majority of the instances […], and
-    /// the total time elapsed to acquire the lock is less than lock validity time".
+    /// the total time elapsed to acquire the lock is less than lock validity time". After that time, the keys may have
+    /// expired, and another client can hold the lock.
     fn acquire(&mut self, pass: Pass) {
         assert!(
             matches!(&self.state.phase, Phase::Trying(trying) if trying.token == pass.token),
@@ -162,7 +166,8 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         self.fx.send(self.config.resource(), Message::Read(pass));
     }
 
-    /// Asks for a new time to live. The deadline stays where it is until Redis has agreed.
+    /// Asks for a new time to live. The deadline stays where it is until Redis has agreed. If the request is lost, the
+    /// key still expires at the old time.
     fn renew(&mut self) {
         self.fx.rule("renew");
         if !self.config.confirms_renewals || self.config.bugs.renews_unconfirmed {
@@ -219,7 +224,8 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         self.fx.set_timer(Timer::Retry, self.config.retry_delay());
     }
 
-    /// Asks every server to delete the key, but only if it still has this token.
+    /// Asks every server to delete the key, but only if it still has this token. Comparing and deleting are one step,
+    /// because the key could expire and go to another client in between.
     fn unlock(&mut self, token: Token) {
         if self.config.bugs.deletes_anyones || self.config.bugs.checks_then_deletes {
             return self.unlock_in_draft(token);

@@ -176,7 +176,8 @@ impl Config {
         }
     }
 
-    /// How many servers have to set the key: "the majority of the instances (at least 3)" of five.
+    /// How many servers have to set the key: "the majority of the instances (at least 3)" of five. Any two majorities
+    /// share a server, and that server's key has one owner at a time.
     pub fn needed(&self) -> usize {
         let servers = self.lock_server_count();
         let own = if self.bugs.counts_half { servers / 2 } else { servers / 2 + 1 };

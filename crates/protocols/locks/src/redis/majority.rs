@@ -15,6 +15,7 @@ use crate::Handler;
 impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     /// Counts an answer to the latest renewal, and returns whether the lock is renewed or lost once that's decided. It
     /// only counts if the client "was able to extend the lock into the majority of instances" (Extending the lock).
+    /// Otherwise, enough keys could expire for another client to get a majority.
     pub(super) fn count_renewal(&mut self, from: NodeId, number: u32, accepted: bool) -> Option<bool> {
         let Phase::Holding(holding) = &mut self.state.phase else { return None };
         if number != holding.renewals {
@@ -39,7 +40,8 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
             Vote::Refuse => return Outcome::Outdated { last },
             Vote::Grant => {}
             Vote::Save => {
-                // The vote has to survive a crash. The key doesn't, because the delayed restart covers it.
+                // The vote has to survive a crash. The key doesn't, because the delayed restart covers it. A server
+                // that forgot its vote could give the same token to a second holder.
                 let (entry, mut store) = (Entry { value: Value::Number(fence), px: None }, Store::default());
                 store.set(Key::Fence, entry, false);
                 let write = Write::Redis(RedisDisk { store, ..RedisDisk::default() });

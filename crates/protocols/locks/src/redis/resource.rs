@@ -30,6 +30,7 @@ fn read<K: Deployment>(config: &Config, client: NodeId, pass: Pass, fx: &mut Eff
     let value = after.map(|_| before.value);
     if let Some(after) = after {
         // The disk write comes before the answer, because the resource must not forget which passes it has seen.
+        // Otherwise, it could accept an earlier holder's write after a crash.
         if after != before && !config.bugs.fences_only_writes {
             let write = Write::Resource(after);
             if config.bugs.forgets_fence { fx.write(write) } else { fx.force(write) }
@@ -63,7 +64,8 @@ fn admit(config: &Config, resource: Resource, pass: Pass, is_read: bool) -> Opti
     }
 }
 
-/// Whether the resource accepts a read or write with this pass.
+/// Whether the resource accepts a read or write with this pass. A client can pause past its lease without noticing, so
+/// only the resource can stop its late write.
 fn admits(config: &Config, resource: &Resource, pass: Pass, is_read: bool) -> bool {
     if !config.fencing {
         return true;

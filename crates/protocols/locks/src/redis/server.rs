@@ -27,7 +27,8 @@ pub fn boot<K: Deployment>(config: &Config, id: NodeId, fx: &mut Effects<'_, Loc
         server.join_epoch(epoch.max(1));
     } else if config.delayed_restart && boots > 1 && !config.bugs.restarts_at_once {
         // "We just need to make an instance, after a crash, unavailable for at least a bit more than the max TTL we
-        // use" (Performance, Crash Recovery and fsync).
+        // use" (Performance, Crash Recovery and fsync). The crash may have erased a key that a holder still relies on,
+        // so granting the lock earlier could make a second holder.
         server.state.role = Role::Resting;
         server.fx.note(Note::Rests);
         server.fx.set_timer(Timer::Rejoin, config.restart_delay());
@@ -73,6 +74,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
                 self.extend(token, px);
             }
             Message::Renew { token, number, px } => {
+                // A client that got a yes without its key would keep working while another client holds the lock.
                 let accepted = self.extend(token, px) || self.config.bugs.confirms_any_renewal;
                 self.fx.send(from, Message::Renewed { token, number, accepted });
             }
@@ -88,10 +90,12 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
         if self.state.role == Role::Replica {
             return self.answer(client, token, Outcome::ReadOnly);
         }
+        // Checking and setting are one step, or two clients could both find the key free.
         let nx = nx && !self.state.store.owner().is_some_and(|held| self.config.cases.replaces(held, token));
         if nx && self.state.store.get(Key::Lock).is_some() {
             return self.answer(client, token, Outcome::Taken);
         }
+        // Fencing tokens grow with each grant, because the resource has no other way to tell which holder is newer.
         let fence = if !self.config.has_fencing_tokens() {
             0
         } else if K::SCHEME == Scheme::Majority {

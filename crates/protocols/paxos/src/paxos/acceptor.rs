@@ -15,7 +15,8 @@ impl Handler<'_, '_> {
     /// "If an acceptor receives a prepare request with number n greater than that of any prepare request to which it
     /// has already responded, then it responds to the request with a promise not to accept any more proposals numbered
     /// less than n and with the highest-numbered proposal (if any) that it has accepted" (§2.2). Here, it also answers
-    /// if the number is equal, because only the same proposer can have sent it.
+    /// if the number is equal, because only the same proposer can have sent it. Without the promise, a lower ballot
+    /// could choose a value after the report, and the proposer would miss that value.
     pub fn prepare(&mut self, from: NodeId, ballot: Ballot) {
         self.assert_invariants(from, ballot);
         self.remember_ballot(ballot);
@@ -32,6 +33,7 @@ impl Handler<'_, '_> {
             Reaction::Serve => false,
             Reaction::Promise => disk.promised < Some(ballot),
         };
+        // The report names the ballot that the value was accepted in, or an old value could outrank the chosen one.
         let wrong_ballot = disk.promised.filter(|_| self.config.bugs.one_ballot_variable);
         let report = |proposal: Proposal| Proposal { ballot: wrong_ballot.unwrap_or(proposal.ballot), ..proposal };
         let answer = Message::Promise(Promise { ballot, accepted: disk.accepted.clone().map(report) });
@@ -45,7 +47,8 @@ impl Handler<'_, '_> {
     }
 
     /// "If an acceptor receives an accept request for a proposal numbered n, it accepts the proposal unless it has
-    /// already responded to a prepare request having a number greater than n" (§2.2).
+    /// already responded to a prepare request having a number greater than n" (§2.2). The higher ballot's proposer
+    /// relies on this acceptor's report, so it could miss a value that a lower ballot chooses now.
     pub fn accept(&mut self, from: NodeId, proposal: Proposal) {
         let ballot = proposal.ballot;
         self.assert_invariants(from, ballot);
@@ -63,6 +66,7 @@ impl Handler<'_, '_> {
         }
         // Accepting a ballot also promises it. Otherwise, the acceptor could accept a lower one afterwards.
         let promised = if reaction == Reaction::Promise { disk.promised.max(Some(ballot)) } else { disk.promised };
+        // The new proposal always replaces the old one, because later proposers only find a chosen value in reports.
         let kept = match &disk.accepted {
             Some(old) if self.config.bugs.prefers_larger_value && old.value > proposal.value => old.clone(),
             _ => proposal.clone(),
@@ -73,6 +77,7 @@ impl Handler<'_, '_> {
     }
 
     /// "An acceptor records its intended response in stable storage before actually sending the response" (§2.5).
+    /// Otherwise, a crash could erase a promise or an accepted value that a proposer has already counted.
     pub(super) fn write_and_answer(&mut self, rule: &'static str, write: Write, to: NodeId, answer: Message) {
         if self.config.bugs.sends_before_write {
             self.send(to, answer);

@@ -9,8 +9,8 @@ use serde::Serialize;
 pub type Round = u32;
 
 /// A proposal number. "Different proposers choose their numbers from disjoint sets of numbers, so two different
-/// proposers never issue a proposal with the same number" (§2.5). That's why it contains the proposer's ID. People
-/// write it as `2.n1`.
+/// proposers never issue a proposal with the same number" (§2.5). That's why it contains the proposer's ID. A shared
+/// ballot could have two values, and a later proposer couldn't tell which one to adopt. People write it as `2.n1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Display)]
 #[display("{round}.{proposer}")]
 pub struct Ballot {

@@ -29,7 +29,7 @@ impl Handler<'_, '_> {
 
     /// "A proposer selects a proposal number n and sends a prepare request with number n to a majority of acceptors"
     /// (§2.2). It "begins phase 1 with a higher proposal number than any it has already used" (§2.5), even before a
-    /// crash.
+    /// crash. A reused ballot could get a second value, and a later proposer couldn't tell which one to adopt.
     pub fn start_ballot(&mut self) {
         self.fx.rule("prepare");
         assert!(self.config.proposes(self.id), "only proposers start ballots");
@@ -54,6 +54,7 @@ impl Handler<'_, '_> {
         assert!(reported <= Some(ballot) || is_excused, "a promise reports no higher ballot");
         let quorum = self.config.promises_needed();
         // Phase 1 has ended: the ballot was given up, or already has its value, which a late report must not change.
+        // Acceptors only answer with the ballot, so answers for two values would add up to a false majority.
         let Phase::Preparing(preparing) = &mut self.state.phase else {
             if let Some(Proposal { value, .. }) = accepted.filter(|_| self.config.bugs.proposes_twice) {
                 self.propose_again(Proposal { ballot, value });
@@ -75,6 +76,8 @@ impl Handler<'_, '_> {
     /// "If the proposer receives a response to its prepare requests (numbered n) from a majority of acceptors, then it
     /// sends an accept request […] for a proposal numbered n with a value v, where v is the value of the
     /// highest-numbered proposal among the responses, or is any value if the responses reported no proposals" (§2.2).
+    /// If a lower ballot has chosen a value, one of these acceptors has accepted it, and by induction every ballot
+    /// since has proposed it, so the highest report has that value.
     fn propose(&mut self, preparing: Preparing) {
         assert!(preparing.promises.len() >= self.config.promises_needed(), "phase 2 needs promises from a quorum");
         assert!(preparing.ballot.round == self.disk().tried, "the ballot's round is on disk");
@@ -116,11 +119,13 @@ impl Handler<'_, '_> {
         let quorum = self.config.quorum();
         // Phase 2 has ended: the server already knows the chosen value, or has given up the ballot.
         let Phase::Accepting(accepting) = &mut self.state.phase else { return };
-        // A majority has to accept the same ballot, so an answer for an earlier one doesn't count.
+        // A majority has to accept the same ballot, so an answer for an earlier one doesn't count. The earlier ballot
+        // may have had another value.
         if accepting.proposal.ballot != ballot && !self.config.bugs.counts_old_votes {
             return;
         }
         self.fx.rule("choose");
+        // Each acceptor counts once, or the value could be on a minority, which a later ballot's phase 1 can miss.
         let is_duplicate = !accepting.accepted.insert(from);
         if is_duplicate && self.config.bugs.counts_duplicates {
             // To this variant, the duplicate is as good as another acceptor's answer.

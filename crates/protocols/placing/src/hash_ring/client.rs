@@ -111,7 +111,8 @@ impl Handler<'_, '_, HashRing, Client> {
         }
     }
 
-    /// Whether an answer belongs to the current request and view. A quorum only counts answers from the same view.
+    /// Whether an answer belongs to the current request and view. A quorum only counts answers from the same view. An
+    /// answer to an earlier request can be about another key, or older than a write that has finished since.
     fn waits_for(&self, serial: Serial, epoch: Epoch) -> bool {
         (serial == self.state.serial || self.config.bugs.counts_old_answers) && epoch == self.state.view.epoch
     }
@@ -226,10 +227,12 @@ impl Handler<'_, '_, HashRing, Client> {
         }
         match (&request, found) {
             (Request::Put { value, .. }, found) => {
+                // The new version has to be the highest, or owners would acknowledge the write and keep the old value.
                 let number = found.map_or(0, |item| item.version.number).max(self.state.last_number.0) + 1;
                 if self.config.sloppy {
                     self.state.last_number.0 = number;
                 }
+                // Without the boot count, a restarted client could give the same version to another value.
                 let boot = if self.config.bugs.reuses_versions { 1 } else { self.state.serial.boot };
                 let version = Version { number, client: self.id, boot };
                 self.store(Item { version, value: value.clone() }, Nodes::NONE);
@@ -237,6 +240,7 @@ impl Handler<'_, '_, HashRing, Client> {
             (_, None) => self.finish(None),
             (_, Some(item)) if view.is_quorum(&self.config.places, key, holding) => self.finish(Some(item)),
             (_, Some(item)) if self.config.bugs.skips_read_repair => self.finish(Some(item)),
+            // Until a quorum has the value, a later read could miss it and return an older one.
             (_, Some(item)) => self.store(item, holding),
         }
     }
@@ -258,6 +262,7 @@ impl Handler<'_, '_, HashRing, Client> {
         // An acknowledgement that arrives after the quorum's is no longer needed.
         let Some(Call { request, phase: Phase::Storing { item, holding } }) = &mut self.state.call else { return };
         *holding = holding.with(owner);
+        // The value has to be on a quorum of different nodes, because a read's quorum can miss any smaller group.
         let done = request.key().is_some_and(|key| by.is_quorum(&self.config.places, key, *holding));
         if done {
             let item = item.clone();

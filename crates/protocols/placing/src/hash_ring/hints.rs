@@ -51,7 +51,8 @@ impl Handler<'_, '_, HashRing, ()> {
         }
     }
 
-    /// Offers each hint to the owners that haven't confirmed it.
+    /// Offers each hint to the owners that haven't confirmed it. Sending isn't enough to delete a hint, because the
+    /// offer can be lost, and a write's quorum has counted this copy.
     pub(super) fn hand_off(&mut self) {
         self.fx.rule("hand-over");
         let view = self.view();
@@ -86,7 +87,8 @@ impl Handler<'_, '_, HashRing, ()> {
         }
     }
 
-    /// Saves a hint for these owners, or deletes it if there are none.
+    /// Saves a hint for these owners, or deletes it if there are none. The write is forced, because a client counts the
+    /// hint as a copy that survives a crash.
     fn save_hint(&mut self, key: Arc<str>, item: Item, owners: Nodes) {
         let hint = (!owners.is_empty()).then_some(Hint { item, owners, epoch: self.view().epoch });
         if hint.as_ref() != self.disk().hints.0.get(&key) {

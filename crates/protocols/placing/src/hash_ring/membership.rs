@@ -65,7 +65,8 @@ impl View {
     }
 
     /// Whether these nodes are a quorum for a key: a majority of its owners, and during a change also a majority of its
-    /// next owners. If too many of them are dead, all living ones are enough.
+    /// next owners. If too many of them are dead, all living ones are enough. An owner that's merely silent still
+    /// counts toward the total, or two clients could use quorums that share no node.
     pub fn is_quorum(self, places: &Places, key: &str, nodes: Nodes) -> bool {
         self.member_sets().all(|members| {
             let owners = places.owners(members, key);

@@ -203,9 +203,9 @@ impl Places {
         (self.placement.on(members, self.points), points)
     }
 
-    /// The owners of a key, as distinct nodes (Dynamo §4.3). The first one is the primary owner. There are as many as
-    /// there should be replicas, or all members if there are fewer. (In one buggy variant, a node can appear several
-    /// times.)
+    /// The owners of a key, as distinct nodes (Dynamo §4.3), because two copies on one node would be lost together. The
+    /// first one is the primary owner. There are as many as there should be replicas, or all members if there are
+    /// fewer. (In one buggy variant, a node can appear several times.)
     pub fn owners(&self, members: Nodes, key: &str) -> Vec<NodeId> {
         self.owners_of(members, hash(key))
     }

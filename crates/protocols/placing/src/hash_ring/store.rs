@@ -51,6 +51,7 @@ impl Handler<'_, '_, HashRing, ()> {
     fn serves(&mut self, client: NodeId, theirs: View, key: &str) -> bool {
         self.learn(theirs);
         let ours = self.view();
+        // A write from an older view could arrive after the handover, and the key's new owner would never get it.
         let serves = self.config.serves(theirs.epoch, ours.epoch) && !self.disowns(key);
         if !serves {
             self.fx.rule("reject");
@@ -90,6 +91,7 @@ impl Handler<'_, '_, HashRing, ()> {
     /// as new.
     pub(super) fn keep(&mut self, key: Arc<str>, item: Item) {
         if self.is_newer(&key, &item) {
+            // The write is forced, because the client counts the acknowledgement as a copy that survives a crash.
             let write = Write::Item { key, item };
             if self.config.bugs.acks_before_saving { self.fx.write(write) } else { self.fx.force(write) }
         }
@@ -126,6 +128,7 @@ impl Handler<'_, '_, HashRing, ()> {
             self.send_dropped_keys(view, &drops);
         }
         let dropped = u32::try_from(drops.len()).unwrap_or(u32::MAX);
+        // The view is forced, or a crash could make the node serve the old view again after its handover.
         let write = Write::View { view, drops };
         if bugs.forgets_views {
             self.fx.write(write);
@@ -161,7 +164,8 @@ impl Handler<'_, '_, HashRing, ()> {
         }
     }
 
-    /// Whether it has all keys that it takes over.
+    /// Whether it has all keys that it takes over. One previous owner's copy isn't always enough, because a write only
+    /// has to reach a majority of them.
     fn is_ready(&self) -> bool {
         let heard = self.disk().heard;
         self.view().has_all(&self.config.places, self.id, heard)
@@ -186,7 +190,8 @@ impl Handler<'_, '_, HashRing, ()> {
         }
     }
 
-    /// Sends a node the keys that it takes over, and no others.
+    /// Sends a node the keys that it takes over, and no others. A key that's left out can be lost, because this node
+    /// can drop it once the change has settled.
     fn hand_over(&mut self, view: View, gainer: NodeId) {
         self.fx.rule("hand-over");
         assert!(view.epoch == self.view().epoch, "a node stops serving the old view before it hands keys over");

@@ -60,6 +60,7 @@ impl Handler<'_, '_, HashRing, ViewCoordinator> {
         let mut view = self.view();
         // The current change may be waiting for a dead node, so a forced one can't wait for that.
         let is_forced = matches!(change, Change::ForceLeave(node) if !view.dead.has(node));
+        // A second change would copy keys from new owners that may not have received them yet.
         if view.is_changing() && !is_forced {
             if self.config.bugs.overlaps_changes && self.disk().asked_by != Some((client, serial)) {
                 view = view.settled();
@@ -129,7 +130,8 @@ impl Handler<'_, '_, HashRing, ViewCoordinator> {
         }
     }
 
-    /// A node is ready in a view. Keys only change owners once all nodes that take over keys have them.
+    /// A node is ready in a view. Keys only change owners once all nodes that take over keys have them. Otherwise, the
+    /// old owners would drop keys that the new ones don't have yet.
     fn ready(&mut self, from: NodeId, epoch: Epoch) {
         let view = self.view();
         if epoch != view.epoch && !self.config.bugs.counts_old_ready {

@@ -11,7 +11,8 @@ use super::log::{Entries, Index, Log, Term};
 pub struct Disk<S: Service> {
     /// "Latest term server has seen".
     pub term: Term,
-    /// "candidateId that received vote in current term".
+    /// "candidateId that received vote in current term". A server that forgot its vote in a crash could elect a second
+    /// leader in this term.
     pub voted_for: Option<NodeId>,
     /// "Log entries".
     pub log: Log<S>,

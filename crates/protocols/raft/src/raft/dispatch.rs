@@ -94,7 +94,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
 
     /// Adopts the term of a message if it's newer: "If one server's current term is smaller than the other's, then it
     /// updates its current term to the larger value. If a candidate or leader discovers that its term is out of date,
-    /// it immediately reverts to follower state" (§5.1).
+    /// it immediately reverts to follower state" (§5.1). A server that stayed in the old term could help the old leader
+    /// commit entries that the new one doesn't have.
     pub fn update_term(&mut self, term: Term) {
         if term > self.term() {
             self.fx.rule("term");
@@ -131,7 +132,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     }
 
     /// Writes to disk, and then sends an answer that depends on this write: "updated on stable storage before
-    /// responding to RPCs" (figure 2).
+    /// responding to RPCs" (figure 2). Otherwise, a crash could erase a vote or an entry that another server has
+    /// already counted toward a majority.
     pub fn write_and_answer(&mut self, write: Write<S>, to: NodeId, answer: Message<S>) {
         if self.config.bugs.sends_before_write {
             self.fx.send(to, answer);

@@ -52,11 +52,14 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         }
         self.fx.rule("vote");
         // "Each server will vote for at most one candidate in a given term, on a first-come-first-served basis" (§5.2).
+        // Any two majorities share a server, so two candidates can't both win a term unless a server votes twice.
         let votes_again = self.config.bugs.votes_twice && !self.state.leads();
         if voted_for.is_some_and(|candidate| candidate != from) && !votes_again {
             return self.refuse_vote(from, term);
         }
-        // "The voter denies its vote if its own log is more up-to-date than that of the candidate" (§5.4.1).
+        // "The voter denies its vote if its own log is more up-to-date than that of the candidate" (§5.4.1). A
+        // committed entry is on a majority, which includes one of the winner's voters, so the winner has that entry
+        // too.
         if !self.is_up_to_date(request.last) {
             self.refuse_vote(from, term);
             return self.note_outdated_log(from, request.last);
@@ -95,7 +98,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     }
 
     /// Whether a candidate's log is at least as up to date as this server's. The later last term wins, and if the last
-    /// terms are the same, the longer log wins (§5.4.1).
+    /// terms are the same, the longer log wins (§5.4.1). Length alone isn't enough, because a long log can end in
+    /// leftovers from an old term, and lack entries that were committed since.
     fn is_up_to_date(&self, theirs: LogEnd) -> bool {
         let own = self.disk().log.end();
         let by_the_paper = (theirs.term, theirs.index) >= (own.term, own.index);
@@ -112,6 +116,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         // A server that's no longer a candidate has already won, given up or restarted.
         let Role::Candidate(candidate) = &mut self.state.role else { return };
         self.fx.rule("win");
+        // Each voter counts once, or a duplicate could let a minority elect a second leader.
         if !vote.granted {
             candidate.refused.insert(from);
         } else if candidate.votes.insert(from) || !self.config.bugs.counts_repeated_votes {
@@ -123,7 +128,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     }
 
     /// Becomes leader if it has enough votes: "A candidate wins an election if it receives votes from a majority of the
-    /// servers in the full cluster for the same term" (§5.2).
+    /// servers in the full cluster for the same term" (§5.2). With fewer votes, two groups that share no server could
+    /// each elect a leader.
     fn maybe_lead(&mut self) {
         // Only a candidate has votes to count.
         let Role::Candidate(candidate) = &self.state.role else { return };
@@ -138,6 +144,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         assert!(self.disk().voted_for == Some(self.id), "a leader's own vote is on disk");
         let term = self.term();
         let last = self.disk().log.last_index();
+        // A leader keeps its whole log, because an earlier leader may have committed more of it than this one knows.
         let kept = if self.config.bugs.leader_overwrites { self.state.commit_index.min(last) } else { last };
         let leader = candidate.win(self.id, self.config.members.servers, kept);
         self.state.role = Role::Leader(leader);

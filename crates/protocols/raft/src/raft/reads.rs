@@ -196,7 +196,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     }
 
     /// A server that gets a RequestVote "within the minimum election timeout of hearing from a current leader […] does
-    /// not update its term or grant its vote" (§4.2.3).
+    /// not update its term or grant its vote" (§4.2.3). Otherwise, a new leader could commit writes while the old one
+    /// still answers reads under its lease.
     pub fn has_promised(&self) -> bool {
         self.config.reads == Reads::Lease && self.fx.ticks_left(&Timer::Promise).is_some()
     }

@@ -99,7 +99,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     /// Handles a leader's entries or heartbeat.
     pub fn append_entries(&mut self, from: NodeId, append: AppendEntries<S>) {
         let term = self.term();
-        // "If a server receives a request with a stale term number, it rejects the request" (§5.1).
+        // "If a server receives a request with a stale term number, it rejects the request" (§5.1). Otherwise, a
+        // replaced leader could still commit entries that its successor doesn't have and will overwrite.
         if append.term < term && !self.obeys_old_leader() {
             self.fx.rule("term");
             // This acknowledges no round. The sender could lead the newer term by now, where rounds start at 1 again.
@@ -122,6 +123,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         self.reset_election_timer();
         self.promise();
         // "If the follower does not find an entry in its log with the same index and term, then it refuses" (§5.3).
+        // That includes heartbeats, whose commit index could otherwise commit another leader's leftovers.
         if !self.has_previous(&append) {
             if self.config.bugs.commits_unchecked {
                 self.commit_up_to(append.leader_commit.min(self.disk().log.last_index()));
@@ -162,7 +164,9 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         bugs.obeys_old_leader && !self.state.leads() || bugs.obeys_until_new_leader && !knows_leader
     }
 
-    /// Whether this log has the entry that comes before the new ones in the leader's log: the same index and term.
+    /// Whether this log has the entry that comes before the new ones in the leader's log: the same index and term. A
+    /// term's leader creates one entry per index, so by induction, a match means that both logs are the same up to
+    /// there.
     fn has_previous(&self, append: &AppendEntries<S>) -> bool {
         let log = &self.disk().log;
         let index = append.prev_log_index;
@@ -204,6 +208,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         let progress = leader.progress_of(from);
         match response.outcome {
             Appended::Upto { match_index } => {
+                // Only confirmed entries count toward a majority, because those that were sent since can be lost.
                 let confirmed =
                     if self.config.bugs.counts_sent_entries { progress.next_index - 1 } else { match_index };
                 // If this server has lost its disk, the answer can be about entries that it no longer has.
@@ -244,7 +249,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     }
 
     /// "A log entry is committed once the leader that created the entry has replicated it on a majority of the
-    /// servers. This also commits all preceding entries" (§5.3).
+    /// servers. This also commits all preceding entries" (§5.3). Every later leader needs a vote from one of these
+    /// servers, and can't get it without the entry.
     fn maybe_commit(&mut self) {
         // Only a leader counts copies. Followers learn the commit index from it.
         let Role::Leader(leader) = &self.state.role else { return };
@@ -263,7 +269,9 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         }
         // The term of an entry is only unknown if it's in a snapshot, and then it's already committed.
         let Some(created) = disk.log.term_at(index) else { return };
-        // "Only log entries from the leader's current term are committed by counting replicas" (§5.4.2).
+        // "Only log entries from the leader's current term are committed by counting replicas" (§5.4.2). An older entry
+        // can be on a majority and still be overwritten, because a candidate that lacks it can win with a later last
+        // term.
         let term = disk.term;
         assert!(created <= term, "no entry is newer than its leader's term");
         if created == term {
@@ -278,6 +286,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     }
 
     /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (figure 2).
+    /// Applying an entry can't be undone, and until the entry is committed, a new leader can replace it.
     pub(super) fn commit_up_to(&mut self, index: Index) {
         assert!(self.state.last_applied == self.state.commit_index, "entries are applied when they commit");
         self.state.commit_index = self.state.commit_index.max(index);
@@ -302,7 +311,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
             return self.fx.send(client, Message::Reply(Reply::not_leader(serial, self.state.leader(self.id))));
         }
         // "If it receives a command whose serial number has already been executed, it responds immediately without
-        // re-executing the request" (§8).
+        // re-executing the request" (§8). A client can't tell a lost request from a lost answer, so it also retries
+        // commands that have taken effect.
         if let Some(answer) = self.state.machine.repeated(&call) {
             return self.fx.send(client, Message::Reply(Reply::done(serial, answer.clone())));
         }

@@ -168,13 +168,15 @@ impl Config {
         if case.unwrap_or(!self.waits_for_all) { self.quorum() } else { self.members.servers.into() }
     }
 
-    /// The epoch that says how recent a server's history is.
+    /// The epoch that says how recent a server's history is. The accepted epoch can't say that, because a server
+    /// accepts an epoch before it gets that epoch's history.
     pub(super) fn history_epoch<S: Service>(&self, disk: &Disk<S>) -> Epoch {
         if self.bugs.compares_promises { disk.accepted_epoch } else { disk.current_epoch }
     }
 
     /// How recent a history is: first, the latest epoch whose history the server has taken over counts, and then the
-    /// history's last transaction.
+    /// history's last transaction. The last transaction alone isn't enough, because it can be a leftover that a later
+    /// epoch has dropped.
     pub fn recency(&self, current_epoch: Epoch, last: Zxid) -> (Epoch, Zxid) {
         (if self.bugs.ignores_epoch { 0 } else { current_epoch }, last)
     }

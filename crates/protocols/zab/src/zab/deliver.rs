@@ -11,7 +11,8 @@ use super::{
 use crate::Handler;
 
 impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
-    /// Delivers all transactions of the history up to this one.
+    /// Delivers all transactions of the history up to this one. It has to be committed, because a delivery can't be
+    /// undone, and a new leader can drop any other transaction.
     pub fn deliver_upto(&mut self, zxid: Zxid) {
         assert!(!matches!(self.state.role, Role::Looking(_)), "a server delivers nothing during an election");
         loop {

@@ -86,7 +86,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         self.start_election();
     }
 
-    /// Writes an epoch, and waits until it's on disk, because the server must not forget what it has accepted.
+    /// Writes an epoch, and waits until it's on disk, because the server must not forget what it has accepted. After a
+    /// crash, it could otherwise help a second leader get a quorum for the same epoch.
     #[track_caller]
     pub fn write_epoch(&mut self, write: Write<S>) {
         if self.config.bugs.epoch_not_forced { self.fx.write(write) } else { self.fx.force(write) }

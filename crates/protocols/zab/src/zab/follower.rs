@@ -71,6 +71,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         let last = disk.history.last();
         assert!(current <= accepted, "a server accepts an epoch before it takes over its history");
         assert!(last.epoch <= accepted, "no transaction is newer than the accepted epoch");
+        // The later epoch's leader relies on the history that this server has reported, so an earlier leader must not
+        // commit more with its help.
         if epoch < accepted {
             return self.abandon(AbandonReason::OldEpoch);
         }
@@ -78,6 +80,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
             self.write_epoch(Write::AcceptedEpoch(epoch));
         }
         // If it has already accepted this epoch from another leader, it doesn't count toward this one's quorum.
+        // Otherwise, two leaders could each get a quorum for the same epoch.
         let current_epoch = (epoch > accepted || self.config.bugs.counts_repeated_promise).then_some(current);
         self.fx.send(leader, Message::AckEpoch { current_epoch, last });
         if let Role::Following(following) = &mut self.state.role {
@@ -86,7 +89,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     }
 
     /// Phase 2, step f.2.1: takes over the leader's history. The history is forced to disk first, then the epoch, which
-    /// says how recent the history is, and only then is the acknowledgement sent.
+    /// says how recent the history is, and only then is the acknowledgement sent. In any other order, a crash could
+    /// leave an old history that looks recent, or erase a copy that the leader has counted.
     fn take_over(&mut self, leader: NodeId, sync: Option<Sync<S>>, epoch: Epoch) {
         self.fx.rule("take-over");
         assert!(epoch == self.disk().accepted_epoch, "a server accepts an epoch before it takes over its history");
@@ -132,7 +136,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         self.fx.send(leader, Message::Ack { zxid: Zxid { epoch, counter: 0 } });
     }
 
-    /// Phase 3: accepts a proposed transaction, and acknowledges it once it's on disk.
+    /// Phase 3: accepts a proposed transaction, and acknowledges it once it's on disk. The leader can commit because of
+    /// this copy, so the copy has to survive a crash.
     fn accept(&mut self, leader: NodeId, txn: Txn<S>) {
         self.fx.rule("acknowledge");
         let keep = self.disk().history.length();

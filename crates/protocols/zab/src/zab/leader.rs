@@ -47,7 +47,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     }
 
     /// Phase 1, step l.1.1: once it has a quorum, the leader proposes an epoch later than any that these servers have
-    /// accepted.
+    /// accepted. With a reused epoch, two primaries could give the same ID to different transactions.
     pub fn maybe_propose_epoch(&mut self) {
         let ours = self.disk().accepted_epoch;
         let quorum = self.config.quorum();
@@ -124,7 +124,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
             return self.synchronize(from);
         }
         // In the paper, the leader now takes over the most recent history of its quorum (step l.1.2). This leader was
-        // elected because its own history was the most recent. If that turns out to be wrong, it steps down.
+        // elected because its own history was the most recent. If that turns out to be wrong, it steps down. The more
+        // recent history may contain committed transactions, which synchronizing would erase.
         let is_behind = current_epoch.is_some_and(|epoch| config.compare(config.recency(epoch, last), ours).is_gt());
         if is_behind && !config.bugs.never_steps_down {
             return self.abandon(AbandonReason::Behind);
@@ -156,6 +157,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     }
 
     /// Sends a follower the changes that it needs to get the leader's history, and tells it to take that history over.
+    /// A follower that kept its own history could deliver a dropped transaction, or miss a committed one.
     fn synchronize(&mut self, learner: NodeId) {
         let epoch = self.disk().accepted_epoch;
         let upto = self.disk().history.last();
@@ -264,7 +266,8 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         self.maybe_commit();
     }
 
-    /// Step l.3.2: a transaction is committed once a quorum has it. This happens in order.
+    /// Step l.3.2: a transaction is committed once a quorum has it. This happens in order. Every later leader's quorum
+    /// includes one of these servers, so no later epoch starts without the transaction.
     fn maybe_commit(&mut self) {
         let is_alone_enough = self.config.cases.minority[0] == Some(true);
         self.commit_with(if is_alone_enough { 1 } else { self.config.copies_needed(LeaderPhase::Broadcast) });
