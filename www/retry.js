@@ -51,12 +51,12 @@ function quorumIsBusy({ status }) {
  * Like `fetch`, but only resolves once the whole body has arrived. A download that's silent for 30 seconds has failed.
  * @template [T=Response]
  * @param {string | URL} url
- * @param {RequestInit & { started?: Promise<Response | undefined> }} [options] `started` is a first try that has already begun.
+ * @param {RequestInit} [options]
  * @param {(response: Response) => Promise<T>} [read] Reads the body of each try while it arrives.
  * @returns {Promise<T>}
  */
 function quorumFetch(url, options, read = async response => /** @type {T} */ (new Response(await response.arrayBuffer(), response))) {
-  return quorumRetry(async failures => {
+  return quorumRetry(async () => {
     const stop = new AbortController(), { signal } = stop;
     let timer = 0;
     const expectMore = () => {
@@ -66,10 +66,9 @@ function quorumFetch(url, options, read = async response => /** @type {T} */ (ne
     try {
       expectMore();
       // While Firefox is offline, a worker's `fetch` fails before the service worker is asked.
-      const download = async () => !failures && await options?.started
-        || fetch(url, { ...options, signal }).catch(async why => await self.caches?.match(url, { ignoreVary: true }) ?? Promise.reject(why));
+      const download = fetch(url, { ...options, signal }).catch(async why => await self.caches?.match(url, { ignoreVary: true }) ?? Promise.reject(why));
       /** @type {Response} */
-      const response = await Promise.race([download(), new Promise((_, fail) => { signal.onabort = () => fail(signal.reason); })]);
+      const response = await Promise.race([download, new Promise((_, fail) => { signal.onabort = () => fail(signal.reason); })]);
       if (quorumIsBusy(response)) throw new Error(`${url}: the server answered ${response.status}`);
       const watch = new TransformStream({ transform(bytes, next) { expectMore(); next.enqueue(bytes); } });
       return await read(new Response(response.body?.pipeThrough(watch, { signal }), response));
@@ -80,16 +79,15 @@ function quorumFetch(url, options, read = async response => /** @type {T} */ (ne
 }
 
 /**
- * Compiles WebAssembly while it arrives.
+ * Unpacks and compiles one of the programs while it arrives.
  * @param {string} url
- * @param {Promise<Response | undefined>} [started]
  * @param {() => TransformStream} [progress] Returns a stream for the download to pass through.
  */
 // oxlint-disable-next-line no-unused-vars -- Other scripts call it.
-function quorumCompile(url, started, progress = () => new TransformStream()) {
-  return quorumFetch(url, { started }, ({ ok, status, body }) => {
+function quorumCompile(url, progress = () => new TransformStream()) {
+  return quorumFetch(url, {}, ({ ok, status, body }) => {
     if (!ok) throw Object.assign(new Error(`${url}: the server answered ${status}`), { isFinal: true });
-    // Some hosts don't know this type.
-    return WebAssembly.compileStreaming(new Response(body?.pipeThrough(progress()), { headers: { "Content-Type": "application/wasm" } }));
+    const unpacked = body?.pipeThrough(progress()).pipeThrough(new DecompressionStream("gzip"));
+    return WebAssembly.compileStreaming(new Response(unpacked, { headers: { "Content-Type": "application/wasm" } }));
   });
 }

@@ -8,13 +8,13 @@ use std::{
 };
 
 use quorum_kernel::Text;
+use quorum_lesson::read_lesson;
 use quorum_lesson::{
     BYTES_MAX, GLOSSARY_BYTES_MAX, Glossary, PROGRESS_BYTES_MAX, SavedProgress, prose::PROSE_BYTES_MAX,
 };
 use quorum_scene::{
     Command, LessonSource, RECORDING_BYTES_MAX,
     link::{self, PAYLOAD_MAX},
-    read_lesson,
 };
 use quorum_tests::Ask;
 use quorum_text::say;

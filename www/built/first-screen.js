@@ -1,5 +1,5 @@
 // @ts-check
-// Shows a game's first screen before the program is there. The build has copied it from the live page.
+// Shows a game's first screen before the program is there. The files in `first-screens` are copies of the live page.
 
 /**
  * Puts the screen for this language in front of the page's text, if there is one.

@@ -27,12 +27,11 @@ const store = urls => new Promise(done => {
   ask();
 });
 
-// An author has to be able to open their drafts offline, and a learner has to be able to continue in an earlier edition.
+// A learner has to be able to continue in an earlier edition.
 function neededForWork() {
   try {
     return Object.keys(localStorage).flatMap(key => {
       const [, kind, id, edition = 1] = key.split(".");
-      if (key.startsWith("quorum.draft.")) return `${site.programs}on-demand/split_tools`;
       return ["progress", "work"].includes(kind) ? `${site.root}lessons/editions/${edition}/${id}.json` : [];
     });
   } catch { return []; }

@@ -19,8 +19,6 @@ const DOWNLOADS_MAX = 4;
 let storing = Promise.resolve();
 
 const pathOf = url => url.slice(root.length).replace(/[?#].*/, "");
-// One version can have a program in parts, and another as a whole.
-const coreOf = path => path.replace(/_(home|lesson|rest)\.wasm$/, "_bg.wasm");
 // The site search reads the page with all chapters, so that one is stored like a lesson's text.
 const isGuide = path => path.endsWith("/") && files.includes(path) && path !== "chapters/all/";
 const isEdition = path => path.startsWith("lessons/editions/");
@@ -73,17 +71,18 @@ async function inheritedFrom(name) {
     const lesson = await (await cache.match(root + path, { ignoreVary: true })).json().catch(() => {});
     return `lessons/editions/${(lesson?.["earlier-editions"]?.length ?? 0) + 1}/${id}.json`;
   }));
-  // An older cache can have an edition as a folder.
-  const inThisRelease = path => isEdition(path) ? path.replace(/\/lesson\.json$/, ".json") : path.replace(PROGRAMS, programs);
+  // An older cache can have an edition as a folder, and programs that aren't compressed.
+  const inThisRelease = path => isEdition(path) ? path.replace(/\/lesson\.json$/, ".json")
+    : path.replace(PROGRAMS, programs).replace(/\.wasm$/, ".wasmz");
   return paths.map(inThisRelease).concat(editions.flat());
 }
 
-// Stores everything except translations, earlier editions, the guides, the workshop, the instructors' tools and the workers'
-// programs. Those are only stored if an older version had them.
+// Stores everything except translations, earlier editions, the guides, the workshop and the workers' programs.
+// Those are only stored if an older version had them.
 self.addEventListener("install", event => event.waitUntil((async () => {
   const before = new Set((await Promise.all((await olderCaches()).map(inheritedFrom))).flat());
-  const isOptional = path => PROGRAMS.test(path) ? /engine-|workshop|split_tools/.test(path) : languageOf(path) || isEdition(path) || isGuide(path);
-  await store(path => path !== "" && (!isOptional(path) || before.has(coreOf(path))));
+  const isOptional = path => PROGRAMS.test(path) ? /engine-|workshop/.test(path) : languageOf(path) || isEdition(path) || isGuide(path);
+  await store(path => path !== "" && (!isOptional(path) || before.has(path)));
   // The start page comes last, so a cache without it is from an installation that has failed.
   await store(path => path === "");
   await self.skipWaiting();
@@ -98,7 +97,7 @@ self.addEventListener("activate", event => event.waitUntil((async () => {
 })()));
 
 self.addEventListener("message", event => event.waitUntil((async () => {
-  // The page only knows a worker's start script. `engine.js?zab` stands for `engine-zab.js` and `engine-zab_bg.wasm`.
+  // The page only knows a worker's start script. `engine.js?zab` stands for `engine-zab.js` and `engine-zab_bg.wasmz`.
   const isLoaded = path => event.data.some(url => (root + path).startsWith(url.replace("engine.js?", "engine-")));
   const isInLanguage = path => event.data.includes(`${root}locales/${languageOf(path)}.ftl`);
   const failed = await store(path => event.data === "all" || isLoaded(path) || isInLanguage(path)).then(() => false, () => true);

@@ -32,16 +32,21 @@
   if (!looksAsBuilt || language !== "en" && !leaveFirstScreen) text.remove();
   addEventListener("hashchange", () => { if (isElsewhere()) text.remove(); });
 
-  // The build has recorded which code this page starts with, so it doesn't have to wait for the rest. With a service
-  // worker, there's usually nothing to wait for.
-  site.entry = startsAtBeginning && !navigator.serviceWorker?.controller ? page.entry : "";
-  // The core alone only has the first lesson's usual layout.
-  if (isEmbedded && site.entry === "bg") site.entry = page.engine.startsWith("board-") ? "home" : "lesson";
+  // A first visit starts with a small program. The offline copy only has the full one, which then costs no download.
+  const needsFull = isElsewhere() || navigator.serviceWorker?.controller || /[?&](edition|handout|answer-key)\b/.test(location.search);
+  site.program = needsFull ? "full" : page.program;
+
+  // Resolves to the function that starts one of the page's programs.
+  site.load = async (name, progress) => {
+    const file = `${site.programs}page-${name}`;
+    const [module, bindings] = await Promise.all([quorumCompile(`${file}_bg.wasmz`, progress), quorumImport(`${file}.js`)]);
+    return () => (window.wasmBindings = bindings).default({ module_or_path: module });
+  };
 
   if (language !== "en") {
     // A short translation is enough at first. The program notices that, and asks for the whole one later.
     const file = `locales/${language}.ftl`;
-    const download = site.fetch(site.entry ? `locales/first/${page.engine}.${language}.txt` : file);
+    const download = site.fetch(site.program !== "full" && startsAtBeginning && page.engine && page.engine !== "node" ? `locales/first/${page.engine}.${language}.txt` : file);
     site.started.set(file, download);
     download.then(response => response.clone().text()).then(quorumTranslate, () => site.started.delete(file));
   }
@@ -52,12 +57,9 @@
     setTimeout(done, text.isConnected ? 1000 : 0);
   });
 
-  // The loader calls this shortly before the page's program has arrived.
-  const almostLoaded = new Promise(done => { site.almostLoaded = done; });
-
   // Stands in for a worker, because it takes a new one to download the start script again. Until the handle has handlers,
   // `missed` has the worker's last event.
-  site.startWorker = (script, name) => {
+  site.startWorker = script => {
     let worker, isStopped, early = [];
     const handle = {
       postMessage(message) { early?.push(message); worker.postMessage(message); },
@@ -69,7 +71,7 @@
       else handle.missed = event;
     };
     quorumRetry(() => isStopped || new Promise((_, fail) => {
-      worker = new Worker(site.programs + script, { name });
+      worker = new Worker(site.programs + script);
       early.forEach(message => worker.postMessage(message));
       worker.onmessage = worker.onerror = event => {
         // Only a failed download causes a plain event.
@@ -84,15 +86,11 @@
   // The loader calls this once the page's program is on its way.
   site.startDownloads = () => {
     if (isElsewhere()) return;
-    if (page.engine) {
-      const script = `engine.js?${page.engine}`, entry = page.isEngineSplit ? site.entry : "";
-      const worker = site.startWorker(script, entry);
-      site.started.set(script, worker);
-      // The engine's last part arrives after the page's program, which can start in the meantime.
-      if (["home", "lesson"].includes(entry)) almostLoaded.then(() => worker.missed || worker.postMessage("download"));
-    }
-    // A lesson's English text is the fallback for its translation.
-    const files = page.files.flatMap(file => [file.replace(/\/en\.(md|json)$/, `/${language}.$1`), file.replace("/en.json", `/${language}.json`)]);
+    if (page.engine) site.started.set(`engine.js?${page.engine}`, site.startWorker(`engine.js?${page.engine}`));
+    // A lesson's English text is the fallback for its translation. The program for games reads one compiled file instead.
+    const compiled = file => file.replace(/\/(lesson\.json|en\.md)$/, `/${language}.bin`);
+    const files = (site.program === "play" ? page.files.map(compiled) : page.files)
+      .flatMap(file => [file.replace(/\/en\.(md|json)$/, `/${language}.$1`), file.replace("/en.json", `/${language}.json`)]);
     for (const file of new Set(["locales/languages.json", ...files])) {
       const download = site.fetch(file, { priority: "low" });
       download.catch(() => site.started.delete(file));
@@ -101,8 +99,9 @@
   };
 
   const live = new Promise(done => addEventListener("DOMContentLoaded", () => {
-    const app = document.getElementById("app");
     new MutationObserver((_, observer) => {
+      // If the full program takes over, it gets a new element.
+      const app = document.getElementById("app");
       if (!app.firstElementChild || app.querySelector("[data-loading]")) return;
       observer.disconnect();
       leaveFirstScreen?.(app);
@@ -111,11 +110,11 @@
       // A question that was typed meanwhile moves to the live field.
       if (early && field) Object.assign(field, { value: early.value }).focus();
       done();
-    }).observe(app, { childList: true, subtree: true, attributeFilter: ["data-loading"] });
+    }).observe(document.body, { childList: true, subtree: true, attributeFilter: ["data-loading"] });
   }));
-  // A first visit draws and plays before it downloads the other parts, and stores the site after that.
-  const pause = ms => () => new Promise(done => setTimeout(done, site.entry ? ms : 0));
+  // A first visit draws and plays before it downloads anything else, and stores the site after that.
+  const pause = ms => () => new Promise(done => setTimeout(done, site.program === "full" ? 0 : ms));
   site.settled = live.then(pause(300));
   // The site also works without a service worker.
-  site.settled.then(() => quorumParts.complete).then(pause(2000)).then(() => quorumKeepTrying(() => quorumImport(`${site.programs}offline.js`)));
+  site.settled.then(pause(2000)).then(() => quorumKeepTrying(() => quorumImport(`${site.programs}offline.js`)));
 })(PAGE);

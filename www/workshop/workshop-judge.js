@@ -1,5 +1,5 @@
 // @ts-check
-// Tests code in workers (crates/apps/engines/node). One runs the tests in order and finds every failure. The others help: they
+// Tests code in workers (crates/apps/workers/labs). One runs the tests in order and finds every failure. The others help: they
 // check its later parts, so that it can skip those that pass.
 
 // A few of JavaScript's built-in functions can run for minutes without being interrupted. The tests are stopped if their worker

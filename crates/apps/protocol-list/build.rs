@@ -28,7 +28,11 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
         listings.push(listing.to_string());
     }
-    let boards = quorum_families::BOARDS.map(|id| (id, format!("board-{id}")));
+    let boards = Vec::from_iter(
+        quorum_families::boards(Path::new("../../.."))?
+            .into_iter()
+            .map(|board| (board.id.clone(), format!("board-{}", board.id))),
+    );
     let code = format!(
         "const BOARDS: &[(&str, &str)] = &{boards:?}; const ALL_IDS: &[&str] = &{ids:?}; const FAMILIES: &[&str] = &{families:?}; const LISTINGS: &[&str] = &{listings:?};"
     );

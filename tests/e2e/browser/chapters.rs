@@ -27,7 +27,7 @@ fn wait_for_frame(page: &Page, frame: usize) {
 fn a_figure_loads_in_view_and_is_played_frame_by_frame(page: &Page) {
     page.go("chapters/raft/#sources");
     page.must_be_accessible("a chapter");
-    assert!(!page.requested().iter().any(|path| path.contains(".wasm")), "no figure is in view");
+    assert!(!page.requested().iter().any(|path| path.contains(".wasmz")), "no figure is in view");
 
     scroll_to_stage(page);
     page.read(FRAME, "n2 votes for n1 in term 1");

@@ -104,7 +104,7 @@ fn the_chosen_language_applies_without_a_reload_and_overrides_the_browser(page: 
 #[browser_test(LAPTOP.chinese())]
 fn a_failed_download_is_explained_in_chinese(page: &Page) {
     page.expect_in_console("engine");
-    page.host_loses(Some(".wasm"));
+    page.host_loses(Some(".wasmz"));
     page.read("#boot[data-state=failed]", "加载失败");
     page.see_no("#static");
 }

@@ -28,7 +28,7 @@ fn kilobytes(page: &Page) -> u64 {
     let entry = page.value("window.quorumSite?.entry ?? ''", Value::Null);
     let is_later = |path: &str| {
         let is_other_part =
-            ["home", "lesson", "rest"].iter().any(|part| entry != *part && path.ends_with(&format!("_{part}.wasm")));
+            ["home", "lesson", "rest"].iter().any(|part| entry != *part && path.ends_with(&format!("_{part}.wasmz")));
         path.contains("/glossary/")
             || path.ends_with("/offline.js")
             || entry != "" && (is_other_part || path.ends_with(".ftl"))

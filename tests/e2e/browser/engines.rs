@@ -14,8 +14,8 @@ fn an_engine_that_fails_to_load_shows_an_error_and_keeps_the_open_run(page: &Pag
     page.open_sandbox();
     page.forward();
     let digest = page.digest();
-    page.host_loses(Some("engine-paxos_bg.wasm"));
-    page.expect_in_console("engine-paxos_bg.wasm");
+    page.host_loses(Some("engine-paxos_bg.wasmz"));
+    page.expect_in_console("engine-paxos_bg.wasmz");
     page.expect_in_console("engine-paxos");
     choose(page, "paxos");
     page.read(".toast", "The engine for this protocol couldn’t be loaded.");
@@ -62,10 +62,10 @@ fn a_lesson_reuses_the_worker_of_the_one_before(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn the_start_page_and_a_lesson_report_a_missing_engine(page: &Page) {
-    page.host_loses(Some("engine-board-rpc_bg.wasm"));
+    page.host_loses(Some("engine-board-rpc_bg.wasmz"));
     page.expect_in_console("engine");
     page.read(".live", "couldn’t be loaded");
-    page.host_loses(Some("engine-raft_bg.wasm"));
+    page.host_loses(Some("engine-raft_bg.wasmz"));
     page.go("lessons/raft-election/");
     page.read(".screen [role=alert]", "couldn’t be loaded");
 }

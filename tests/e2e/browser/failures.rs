@@ -6,7 +6,7 @@ use serde_json::Value;
 #[browser_test(LAPTOP.still())]
 fn missing_webassembly_shows_an_error_and_a_retry_button(page: &Page) {
     page.see("[data-action=theme]");
-    page.host_loses(Some(".wasm"));
+    page.host_loses(Some(".wasmz"));
     page.reload();
     page.read("#boot-words", "couldn’t be loaded");
     page.see("#boot-retry");

@@ -21,7 +21,7 @@ fn a_search_only_loads_its_own_familys_programs(page: &Page) {
     search::finish(page, "found");
     let mut files = page.requested();
     files.retain(|path| path.contains("/engine-"));
-    assert!(files.iter().any(|path| path.ends_with("/engine-search-zab_bg.wasm")), "{files:?}");
+    assert!(files.iter().any(|path| path.ends_with("/engine-search-zab_bg.wasmz")), "{files:?}");
     assert!(files.iter().all(|path| path.contains("/engine-zab") || path.contains("/engine-search-zab")), "{files:?}");
 }
 

@@ -1,4 +1,4 @@
-//! The site search: what it finds for people's questions, and how its results are used.
+//! The site search: what it finds for model-labelled questions, and how its results are used.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, browser_test};
 use serde_json::{Value, json};

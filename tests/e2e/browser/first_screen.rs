@@ -68,7 +68,7 @@ fn a_learner_who_has_begun_gets_no_first_screen_and_a_failed_download_leaves_the
     page.let_program_arrive();
 
     page.expect_in_console("engine");
-    page.host_loses(Some(".wasm"));
+    page.host_loses(Some(".wasmz"));
     page.go(path);
     page.see("#static details");
     page.see_no(".first-screen");

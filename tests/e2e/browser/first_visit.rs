@@ -23,7 +23,7 @@ const PRESS: &str = "one('[data-playing=true], [data-action=undo]:enabled')
 
 /// Makes these parts of both programs missing.
 fn lose_parts(page: &Page, parts: &[&str]) {
-    parts.iter().for_each(|part| page.host_gives(&format!("_{part}.wasm"), "not a program"));
+    parts.iter().for_each(|part| page.host_gives(&format!("_{part}.wasmz"), "not a program"));
 }
 
 /// Delivers the first level's order, and waits for the ticket.
@@ -154,10 +154,10 @@ fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way(page: &Page)
         const needed = Promise.withResolvers(), { send } = XMLHttpRequest.prototype, download = fetch;
         XMLHttpRequest.prototype.send = function (...args) { needed.resolve(); return send.apply(this, args); };
         window.fetch = (url, ...args) =>
-            String(url).endsWith('_rest.wasm') ? needed.promise.then(() => download(url, ...args)) : download(url, ...args);
+            String(url).endsWith('_rest.wasmz') ? needed.promise.then(() => download(url, ...args)) : download(url, ...args);
     })()";
     page.before_each_page(HOLD_BACK);
-    page.host_delays("_rest.wasm", Duration::from_secs(3));
+    page.host_delays("_rest.wasmz", Duration::from_secs(3));
     page.go(SPLIT_LESSON_PAGE);
     page.inspect("n2");
     page.see("[data-inspect=n2][aria-pressed=true]");
@@ -165,7 +165,7 @@ fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way(page: &Page)
     let start = page.digest();
     page.forward();
     let blocking = "performance.getEntriesByType('resource').filter(entry => entry.initiatorType === 'xmlhttprequest' && entry.name.endsWith(arg)).length";
-    assert_eq!(page.value(blocking, "_rest.wasm"), 1);
+    assert_eq!(page.value(blocking, "_rest.wasmz"), 1);
     // The download in the background ends too, and changes nothing.
     page.value("quorumParts.complete", Value::Null);
     page.back();
@@ -177,7 +177,7 @@ fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way(page: &Page)
 fn a_part_that_cannot_be_downloaded_is_blamed_on_the_connection() {
     for program in ["quorum-web", "engine-raft"] {
         visit("first-visit-lost", LAPTOP.still(), |page| {
-            page.host_loses(Some(&format!("{program}_rest.wasm")));
+            page.host_loses(Some(&format!("{program}_rest.wasmz")));
             page.expect_in_console("couldn’t be downloaded");
             page.go(SPLIT_LESSON_PAGE);
             page.see(".seat");

@@ -36,7 +36,7 @@ fn after_one_visit_a_whole_lesson_works_offline(page: &Page) {
 #[browser_test(LAPTOP.still())]
 fn the_search_is_stored_before_a_fix_step_needs_it(page: &Page) {
     first_visit(page, "lessons/what-can-go-wrong/?edition=2");
-    let search = page.value("quorumSite.programs + 'engine-search-raft_bg.wasm'", Value::Null);
+    let search = page.value("quorumSite.programs + 'engine-search-raft_bg.wasmz'", Value::Null);
     page.until("the search to be stored", IS_STORED, search);
 }
 
@@ -112,7 +112,7 @@ fn a_lesson_starts_offline_although_every_fetch_in_a_worker_fails(page: &Page) {
 
 #[test]
 fn the_next_lessons_engine_arrives_during_this_lesson_unless_data_is_saved() {
-    const ENGINE: &str = "engine-board-paxos_bg.wasm";
+    const ENGINE: &str = "engine-board-paxos_bg.wasmz";
     for saves_data in [false, true] {
         visit("offline-next", LAPTOP.still(), |page| {
             page.before_each_page(&format!(

@@ -44,8 +44,9 @@ fn walk(browser: &mut OtherBrowser) {
     browser.click("[data-action=begin-search]");
     browser.until("one('[data-action=show-found]')");
 
-    browser
-        .until("navigator.serviceWorker.controller && await caches.match(quorumSite.programs + 'engine-raft_bg.wasm')");
+    browser.until(
+        "navigator.serviceWorker.controller && await caches.match(quorumSite.programs + 'engine-raft_bg.wasmz')",
+    );
 
     // The tools' code loads on demand.
     browser.until("location.hash = '#/edit'");

@@ -24,7 +24,7 @@ fn the_text_shows_without_webassembly_and_does_not_shift(page: &Page) {
     ];
     page.expect_in_console("engine");
     for (path, title, texts) in pages {
-        page.host_loses(Some(".wasm"));
+        page.host_loses(Some(".wasmz"));
         page.go(path);
         page.see("#static h1");
         page.read("title", title);

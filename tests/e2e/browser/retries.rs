@@ -16,11 +16,11 @@ const FAILURES: [Failure; 4] = [Failure::CutOff, BUSY, Failure::Dropped, Failure
 const TRIES: usize = 4;
 /// The files that the first lesson starts with, in any build.
 const FIRST_FILES: [&str; 9] = [
-    "/quorum-web_bg.wasm",
+    "/quorum-web_bg.wasmz",
     "/quorum-web.js",
     "/src/platform/site.js",
     "/engine.js",
-    "/engine-board-rpc_bg.wasm",
+    "/engine-board-rpc_bg.wasmz",
     "/engine-board-rpc.js",
     "/what-can-go-wrong/lesson.json",
     "/what-can-go-wrong/en.md",
@@ -49,8 +49,8 @@ fn a_lesson_starts_although_each_of_its_downloads_fails_once(page: &Page) {
 #[ignore = "needs the optimized site"]
 fn a_first_visit_gets_all_parts_the_translation_and_the_offline_copy_after_any_failure() {
     const LATER_FILES: [&str; 7] = [
-        "/quorum-web_home.wasm",
-        "/quorum-web_rest.wasm",
+        "/quorum-web_home.wasmz",
+        "/quorum-web_rest.wasmz",
         "/board-rpc.zh.txt",
         "/what-can-go-wrong/zh.md",
         "/zh.ftl",
@@ -66,7 +66,7 @@ fn a_first_visit_gets_all_parts_the_translation_and_the_offline_copy_after_any_f
             page.see_no("#broken");
         });
         visit("retries-engine-parts", LAPTOP.still(), |page| {
-            fail_each(page, &["/engine-raft_lesson.wasm", "/engine-raft_rest.wasm"], round);
+            fail_each(page, &["/engine-raft_lesson.wasmz", "/engine-raft_rest.wasmz"], round);
             crate::offline::first_visit(page, SPLIT_LESSON_PAGE);
             page.open_drawer("state");
             page.see_no("#broken");
@@ -77,7 +77,7 @@ fn a_first_visit_gets_all_parts_the_translation_and_the_offline_copy_after_any_f
 #[browser_test(LAPTOP.still())]
 #[ignore = "needs the optimized site"]
 fn the_other_parts_arrive_after_the_host_has_failed_for_a_while(page: &Page) {
-    keep_failing(page, "/quorum-web_rest.wasm", TRIES + 1);
+    keep_failing(page, "/quorum-web_rest.wasmz", TRIES + 1);
     page.go(LESSON_PAGE);
     page.value("quorumParts.complete", Value::Null);
 }
@@ -87,15 +87,15 @@ fn the_other_parts_arrive_after_the_host_has_failed_for_a_while(page: &Page) {
 fn code_on_demand_is_downloaded_again_and_never_waits_for_a_part_that_is_missing(page: &Page) {
     // Most clicks that open such code have blocked on the player's parts before, so this calls the loader itself.
     const LOAD: &str = "import(quorumSite.programs + 'on-demand/loader.js')
-        .then(loader => loader.fetch(quorumSite.programs + 'on-demand/split_tools.wasm')).then(() => 'loaded', String)";
-    page.host_loses(Some("/quorum-web_rest.wasm"));
+        .then(loader => loader.fetch(quorumSite.programs + 'on-demand/split_tools.wasmz')).then(() => 'loaded', String)";
+    page.host_loses(Some("/quorum-web_rest.wasmz"));
     page.go(LESSON_PAGE);
     let error = page.value(LOAD, Value::Null).to_string();
-    assert!(error.contains("quorum-web_rest.wasm: the server answered 404"), "{error}");
+    assert!(error.contains("quorum-web_rest.wasmz: the server answered 404"), "{error}");
     page.host_loses(None);
     assert_eq!(page.value(LOAD, Value::Null), "loaded");
 
-    fail_each(page, &["/split_tools.wasm", "/editor.css"], 0);
+    fail_each(page, &["/split_tools.wasmz", "/editor.css"], 0);
     page.value("location.hash = '#/edit'", Value::Null);
     page.see("[data-action=open-sandbox]");
 }
@@ -104,10 +104,10 @@ fn code_on_demand_is_downloaded_again_and_never_waits_for_a_part_that_is_missing
 #[ignore = "needs the optimized site"]
 fn a_part_that_the_program_is_blocked_on_is_downloaded_again(page: &Page) {
     const HOLD_BACK: &str = "(download => {
-        window.fetch = (url, ...rest) => String(url).endsWith('_rest.wasm') ? new Promise(() => {}) : download(url, ...rest);
+        window.fetch = (url, ...rest) => String(url).endsWith('_rest.wasmz') ? new Promise(() => {}) : download(url, ...rest);
     })(fetch)";
     page.before_each_page(HOLD_BACK);
-    fail_each(page, &["/quorum-web_rest.wasm"; 2], 0);
+    fail_each(page, &["/quorum-web_rest.wasmz"; 2], 0);
     page.go(SPLIT_LESSON_PAGE);
     page.click("[data-action=details]");
     page.see(".drawer");
@@ -117,7 +117,7 @@ fn a_part_that_the_program_is_blocked_on_is_downloaded_again(page: &Page) {
 #[browser_test(LAPTOP.still())]
 fn scripts_and_styles_that_load_later_arrive_after_a_failure(page: &Page) {
     const IS_STYLED: &str = "all('link[rel=stylesheet]').every(link => link.sheet?.cssRules.length)";
-    fail_each(page, &["/workshop.js", "/workshop-editor.js", "/engine-node_bg.wasm"], 0);
+    fail_each(page, &["/workshop.js", "/workshop-editor.js", "/engine-node_bg.wasmz"], 0);
     page.go("#/lesson/lab-lock");
     page.show("Code");
     wait_for_code(page, "TODO");
@@ -144,10 +144,10 @@ fn a_chapters_figure_and_its_search_arrive_after_a_failure(page: &Page) {
 #[ignore = "takes over 15 seconds"]
 fn a_download_that_keeps_failing_ends_in_an_error_and_works_on_the_next_try() {
     for (file, error) in [
-        ("/quorum-web_bg.wasm", "#boot-words"),
+        ("/quorum-web_bg.wasmz", "#boot-words"),
         ("/quorum-web.js", "#boot-words"),
         ("/engine.js", ".screen [role=alert]"),
-        ("/engine-board-rpc_bg.wasm", ".screen [role=alert]"),
+        ("/engine-board-rpc_bg.wasmz", ".screen [role=alert]"),
         ("/what-can-go-wrong/lesson.json", ".notice"),
     ] {
         visit("retries-error", LAPTOP.still(), |page| {

@@ -174,7 +174,7 @@ impl Page {
         const HOLD_BACK: &str = "(() => {
             const arrival = window.arrival = Promise.withResolvers(), download = fetch;
             window.fetch = (url, ...args) =>
-                String(url).endsWith('.wasm') ? arrival.promise.then(() => download(url, ...args)) : download(url, ...args);
+                String(url).endsWith('.wasmz') ? arrival.promise.then(() => download(url, ...args)) : download(url, ...args);
         })()";
         let script = self.driver.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": HOLD_BACK }));
         self.driver.go(&format!("{}{path}", self.site.address())).unwrap_or_else(|error| panic!("{path}: {error}"));

@@ -9,12 +9,12 @@ use quorum_game::{
     screen::{Saved, Task, Told},
 };
 use quorum_gradebook::{Gradebook, GradedFile, Roster, RosterMember, refuse_classmates_files};
+use quorum_lesson::read_lesson;
 use quorum_lesson::{
     Bundle, HandIn, Lesson, Receipt, StepGrade, StepWork,
     assignment::{Order, check_key, companion, for_students},
     grader_copy,
 };
-use quorum_scene::read_lesson;
 use quorum_text::say;
 use serde_json::{Value, json};
 

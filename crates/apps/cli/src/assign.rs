@@ -38,7 +38,7 @@ pub fn assign(Assign { lesson: name, out, hints, count_all, partial_credit, url 
     let Bundle { json, texts } = original(&name)?;
     let lesson = Lesson::parse(&json)?;
     let english = texts.get("en").context("en.md is missing. Add the lesson’s text")?;
-    let prose = quorum_scene::read_lesson(&lesson.id, &json, "en", english).map_err(|why| anyhow!(say(&why)))?;
+    let prose = quorum_lesson::read_lesson(&lesson.id, &json, "en", english).map_err(|why| anyhow!(say(&why)))?;
     if let (.., Some(why)) = prose {
         bail!(say(&why));
     }

@@ -18,7 +18,7 @@ thread_local! {
 }
 
 fn read(json: &'static str) -> Vec<Listing> {
-    let FamilyListing { protocols, english } = serde_json::from_str(json).expect("the family's tests wrote it");
+    let FamilyListing { protocols, english, .. } = serde_json::from_str(json).expect("the family's tests wrote it");
     quorum_text::extend(&english.join("\n"));
     protocols
 }

@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result, anyhow, ensure};
+use base64::{Engine, prelude::BASE64_STANDARD};
+use quorum_lesson::read_lesson;
 use quorum_lesson::{
-    Bundle, Curriculum, Glossary, Lesson, Summary, edition_folder, is_id, prose::Prose, summaries_file,
+    Bundle, CompiledGame, Curriculum, Glossary, Lesson, Summary, edition_folder, is_id, prose::Prose, summaries_file,
 };
-use quorum_scene::read_lesson;
 use quorum_text::{ENGLISH, say};
 
 const INDEX: &str = "lessons/index.json";
@@ -17,6 +18,8 @@ pub struct Course {
     pub curriculum: Curriculum,
     pub lessons: Vec<LessonText>,
     pub glossary: Glossary,
+    /// The codes of English and of the translations.
+    pub languages: Vec<String>,
 }
 
 pub struct LessonText {
@@ -32,7 +35,7 @@ impl Course {
         let glossary =
             Glossary::parse(&read(GLOSSARY)?).map_err(|fault| anyhow!("{GLOSSARY}: {}", say(&fault.text())))?;
         let lessons = curriculum.lessons().map(LessonText::read).collect::<Result<_>>()?;
-        Ok(Self { curriculum, lessons, glossary })
+        Ok(Self { curriculum, lessons, glossary, languages: [vec![ENGLISH.to_owned()], translations()?].concat() })
     }
 
     /// The lessons that lists include.
@@ -52,12 +55,11 @@ impl Course {
 
     /// The path and the content of each file with summaries: one for English, and one for each translation of the site.
     pub fn summaries(&self) -> Result<BTreeMap<String, String>> {
-        let languages = [vec![ENGLISH.to_owned()], translations()?].concat();
         let file = |language: &String| {
             let summaries: Vec<Summary> = self.lessons.iter().filter_map(|text| text.summary(language)).collect();
             Ok((summaries_file(language), serde_json::to_string(&summaries)?))
         };
-        languages.iter().map(file).collect()
+        self.languages.iter().map(file).collect()
     }
 }
 
@@ -79,10 +81,21 @@ impl LessonText {
 
     /// `None` if the lesson has no complete text in this language.
     pub fn summary(&self, language: &str) -> Option<Summary> {
-        let text = Bundle::new(self.json.clone()).texts.remove(language);
-        let text = text.or_else(|| read(&format!("{}{language}.md", self.path())).ok())?;
-        let (lesson, prose, fault) = read_lesson(&self.lesson.id, &self.json, language, &text).ok()?;
-        fault.is_none().then(|| Summary::of(&lesson, &prose))
+        Summary::read(&self.lesson.id, &self.json, language, &self.markdown(&self.json, language)?)
+    }
+
+    /// A game's compiled files in Base64, by their paths. `json` is the lesson, or its copy for students.
+    pub fn compiled(&self, json: &str, languages: &[String]) -> BTreeMap<String, String> {
+        let file = |language: &String| {
+            let bytes = CompiledGame::compile(&self.lesson.id, json, language, &self.markdown(json, language)?)?;
+            Some((CompiledGame::path(&self.lesson.id, language), BASE64_STANDARD.encode(bytes)))
+        };
+        languages.iter().filter(|_| self.lesson.is_game()).filter_map(file).collect()
+    }
+
+    fn markdown(&self, json: &str, language: &str) -> Option<String> {
+        let packed = Bundle::new(json.to_owned()).texts.remove(language);
+        packed.or_else(|| read(&format!("{}{language}.md", self.path())).ok())
     }
 
     /// The address of its page.
@@ -103,6 +116,8 @@ pub fn translations() -> Result<Vec<String>> {
     for entry in std::fs::read_dir(TRANSLATIONS).with_context(|| format!("cannot read {TRANSLATIONS}"))? {
         languages.extend(entry?.file_name().to_string_lossy().strip_suffix(".ftl").map(str::to_owned));
     }
+    // Folders list their files in any order.
+    languages.sort();
     Ok(languages)
 }
 

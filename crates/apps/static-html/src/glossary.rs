@@ -25,7 +25,14 @@ pub fn page(course: &Course) -> Page {
         }
     };
     let files = [vec![GLOSSARY.to_owned()], course.files()].concat();
-    Page { path: "glossary/".to_owned(), head: head(&title, &about), body: body.into(), files, ..Page::default() }
+    Page {
+        path: "glossary/".to_owned(),
+        head: head(&title, &about),
+        body: body.into(),
+        files,
+        program: "play",
+        ..Page::default()
+    }
 }
 
 fn entry(course: &Course, term: &Term) -> Html {

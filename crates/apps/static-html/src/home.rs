@@ -37,6 +37,7 @@ pub fn page(course: &Course) -> anyhow::Result<Page> {
     Ok(Page {
         head,
         body: body.into(),
+        program: "play",
         engine: first
             .filter(|first| first.lesson.is_game())
             .and_then(|first| board_of(&first.lesson.scenario.protocol)),

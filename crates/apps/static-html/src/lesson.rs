@@ -2,7 +2,7 @@
 
 use maud::html;
 use quorum_lesson::{
-    Bundle, Curriculum, Part, edition_file,
+    Bundle, Part, edition_file,
     prose::without_comments,
     prose::{Block, plain},
     student_copy,
@@ -33,7 +33,7 @@ fn texts_for_students(folder: String) -> impl Iterator<Item = (String, String)> 
     })
 }
 
-pub fn page(text: &LessonText, curriculum: &Curriculum) -> Page {
+pub fn page(text: &LessonText, languages: &[String]) -> Page {
     let LessonText { json, lesson, prose } = text;
     let mut sections = lesson.steps.iter().filter_map(|step| prose.section(step.id()));
     let (part, summary) = (Part::around(lesson, 0), plain(&prose.summary));
@@ -75,20 +75,20 @@ pub fn page(text: &LessonText, curriculum: &Curriculum) -> Page {
         let path = format!("lessons/{}", edition_file(&lesson.id, edition));
         read(&path).ok().map(|json| (path, student_copy(&json)))
     };
-    // Newcomers arrive at these lessons. Each first screen takes time to record, and room on the host.
-    let is_featured = curriculum.path.contains(&lesson.id) || curriculum.invent.contains(&lesson.id);
+    let copy = copy_for_students(&lesson.id, json);
     Page {
         path: text.path(),
         head: head(&prose.title, &summary),
         body: with_names(prose.names_in(lesson.steps[0].id()), body).into(),
         lesson: Some(lesson.id.clone()),
-        student_copy: Some(copy_for_students(&lesson.id, json)),
+        compiled: text.compiled(json, languages),
+        student_compiled: text.compiled(&copy, languages),
+        student_copy: Some(copy),
         student_files: (1..lesson.edition())
             .filter_map(earlier_copy)
             .chain(texts_for_students(lesson.id.clone()))
             .collect(),
-        is_personal: lesson.has_student_seeds(),
-        has_first_screen: is_featured && lesson.is_game(),
+        program: if lesson.is_game() { "play" } else { "guided" },
         engine: program_of(&lesson.scenario.protocol, lesson.is_game()),
         files: text.files(),
         ..Page::default()

@@ -30,7 +30,7 @@ fn main() -> anyhow::Result<()> {
         return Ok(());
     }
     let mut pages = vec![home::page(&course)?];
-    pages.extend(course.lessons.iter().map(|text| lesson::page(text, &course.curriculum)));
+    pages.extend(course.lessons.iter().map(|text| lesson::page(text, &course.languages)));
     pages.push(glossary::page(&course));
     pages.extend(guide::pages()?);
     println!("{}", serde_json::to_string(&pages)?);

@@ -20,10 +20,12 @@ pub struct Page {
     pub student_files: BTreeMap<String, String>,
     /// Whether it's only text, so that no live page takes over.
     pub is_plain: bool,
-    /// Whether its lesson is different for each student.
-    pub is_personal: bool,
-    /// Whether the build copies its lesson's first screen into it.
-    pub has_first_screen: bool,
+    /// Its game's compiled files in Base64, by their paths.
+    pub compiled: BTreeMap<String, String>,
+    /// The same without the solutions.
+    pub student_compiled: BTreeMap<String, String>,
+    /// The small program that has this page: `play` or `guided`.
+    pub program: &'static str,
     /// The family whose engine the live page will need.
     pub engine: Option<&'static str>,
     /// The files that the live page will need.

@@ -68,6 +68,8 @@ const FORMALITIES_MAX: usize = 6;
 pub struct AnyBoard {
     /// The protocol's ID.
     pub id: &'static str,
+    /// The English text that its games need, in Fluent syntax.
+    pub english: [&'static str; 2],
     /// See [`Playable::NEEDED_RULES`].
     pub needed_rules: NeededRules,
     /// The rules that learners can write as tables.
@@ -80,9 +82,10 @@ pub struct AnyBoard {
 
 impl AnyBoard {
     /// The board of the protocol `P`.
-    pub fn of<P: Playable>() -> Self {
+    pub const fn of<P: Playable>() -> Self {
         Self {
             id: P::ID,
+            english: [P::SHARED_ENGLISH, P::ENGLISH],
             needed_rules: P::NEEDED_RULES,
             cases: P::CASES,
             own_values: P::OWN_VALUES,

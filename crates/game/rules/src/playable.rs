@@ -19,6 +19,8 @@ pub type NeededRules = &'static [(&'static str, &'static [&'static str])];
 
 /// A protocol that has a board. The verbs are the same for all protocols, and this says what they apply to.
 pub trait Playable: LabProtocol {
+    /// English text that its games need, although it's in another protocol's file.
+    const SHARED_ENGLISH: &'static str = "";
     /// The words with which levels name letters. See [`Playable::letter`].
     const LETTERS: &'static [&'static str];
 

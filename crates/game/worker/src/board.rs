@@ -1,26 +1,20 @@
-//! A family's program that plays games. It has no clock and no history, so it's small.
+//! The program that plays one protocol's games. It has no clock and no history, so it's small.
 //!
 //! It answers each [`Request`] with a [`Reply`], both in postcard. Its first message is [`Reply::Ready`].
 
-use quorum_game::{AnyBoard, Fault, Playable, Reply, Request, Session};
+use quorum_game::{AnyBoard, Fault, Reply, Request, Session};
 use quorum_kernel::Text;
 
 use crate::{Message, on_message, send_bytes};
 
 /// Handles requests for as long as the worker lives.
-pub fn serve<P: Playable>() {
-    serve_board(AnyBoard::of::<P>(), P::ENGLISH);
-}
-
-/// Like [`serve`], with the English text that the board needs. It isn't generic, because generic code would be compiled
-/// with the family's program, for speed instead of size.
-pub fn serve_board(board: AnyBoard, english: &str) {
+pub fn serve(board: AnyBoard) {
     let mut session = None;
     on_message(move |message| {
         let request = if let Message::Bytes(bytes) = message { postcard::from_bytes(&bytes).ok() } else { None };
         send(&answer(board, &mut session, request));
     });
-    send(&Reply::Ready(english.to_owned()));
+    send(&Reply::Ready(board.english.concat()));
 }
 
 fn answer(board: AnyBoard, open: &mut Option<Session>, request: Option<Request>) -> Reply {

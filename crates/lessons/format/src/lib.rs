@@ -4,6 +4,7 @@ pub mod assignment;
 pub mod author;
 mod board_run;
 mod bundle;
+mod compiled;
 pub mod controls;
 mod curriculum;
 mod format;
@@ -15,6 +16,7 @@ mod part;
 mod portions;
 mod progress_file;
 pub mod prose;
+mod reading;
 mod report;
 mod saved_progress;
 #[cfg(feature = "schema")]
@@ -27,6 +29,7 @@ pub mod views;
 
 pub use board_run::{BoardRun, PreparedRun, Question};
 pub use bundle::{Bundle, grader_copy, misnamed, student_copy};
+pub use compiled::CompiledGame;
 pub use controls::CLOCK_BACK_MS;
 pub use curriculum::{Curriculum, INDEX_BYTES_MAX, Requires, Track, Unit};
 pub use format::{
@@ -42,6 +45,7 @@ pub use mistakes::{Mistakes, answer_to_try};
 pub use part::Part;
 pub use portions::{Portion, portions};
 pub use progress_file::{DRAFT_KEY, LAST_LESSON_KEY, ProgressFile, RUN_KEY, StorageChange, TRACK_KEY, draft_id};
+pub use reading::{broken_structure, read_lesson};
 pub use report::{PuzzleReport, TimedMove, in_words};
 pub use saved_progress::{PROGRESS_BYTES_MAX, PROGRESS_FORMAT, SavedProgress};
 pub use status::{FixStatus, StakeContent, StakeView, StepSearchResult, Turn, TurnAnswer, TurnLine};

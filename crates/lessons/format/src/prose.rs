@@ -20,6 +20,7 @@ pub use names::Names;
 pub use plain::plain;
 
 use quorum_kernel::{CompactSort, Members};
+use serde::{Deserialize, Serialize};
 
 /// The maximum size of a Markdown file, in bytes. Lessons can come from strangers.
 pub const PROSE_BYTES_MAX: usize = 256 * 1024;
@@ -30,7 +31,7 @@ pub const END_SECTION: &str = "end";
 pub const REVISION_SECTION: &str = "revision";
 
 /// The text of a lesson in one language.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Prose {
     /// The lesson's title, from the line that starts with `# `.
     pub title: String,
@@ -48,7 +49,7 @@ pub struct Prose {
 }
 
 /// The text of one step.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Section {
     /// The step's ID.
     pub id: String,
@@ -84,7 +85,7 @@ pub struct Section {
 }
 
 /// The text of a hint or a note.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Aside {
     /// The ID from `lesson.json`.
     pub id: String,
@@ -118,7 +119,7 @@ pub struct ExpectedSection {
 }
 
 /// A question with its answers.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
     /// The question itself.
     pub ask: Vec<Block>,
@@ -127,7 +128,7 @@ pub struct Question {
 }
 
 /// One answer of a [`Question`].
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
     /// The ID from `lesson.json`.
     pub id: String,

@@ -40,6 +40,8 @@ pub struct Summary {
     /// The incidents that it names.
     #[serde(default)]
     pub incidents: Vec<IncidentSummary>,
+    /// The ID of its protocol.
+    pub protocol: String,
     /// Whether it's played on the board.
     #[serde(default)]
     pub is_game: bool,
@@ -70,6 +72,12 @@ impl IncidentSummary {
 }
 
 impl Summary {
+    /// Reads it from a lesson's files. `None` if they have a fault.
+    pub fn read(id: &str, json: &str, language: &str, markdown: &str) -> Option<Self> {
+        let (lesson, prose, fault) = crate::read_lesson(id, json, language, markdown).ok()?;
+        fault.is_none().then(|| Self::of(&lesson, &prose))
+    }
+
     /// Summarizes a lesson.
     pub fn of(lesson: &Lesson, prose: &Prose) -> Self {
         let in_steps = lesson.steps.iter().map(|step| (step.frame.incident.as_ref(), prose.section(step.id())));
@@ -85,6 +93,7 @@ impl Summary {
             picture: lesson.picture.clone(),
             pars: lesson.steps.iter().filter_map(|step| Some((step.id().to_owned(), step.par()?))).collect(),
             incidents: incidents.filter_map(|(incident, section)| IncidentSummary::of(incident, section)).collect(),
+            protocol: lesson.scenario.protocol.clone(),
             is_game: lesson.is_game(),
             has_practice: lesson.has_practice(),
             in_english: false,

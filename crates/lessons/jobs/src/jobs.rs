@@ -28,6 +28,12 @@ impl Jobs {
         self
     }
 
+    /// The same for each of these boards.
+    #[must_use]
+    pub fn with_boards(self, boards: &[AnyBoard]) -> Self {
+        boards.iter().copied().fold(self, Self::with_board)
+    }
+
     /// The protocol with this ID.
     pub fn protocol(&self, id: &str) -> Option<&AnyProtocol> {
         Some(&self.entry(id)?.protocol)
@@ -63,6 +69,7 @@ impl Deref for Jobs {
 
 impl FromIterator<Jobs> for Jobs {
     fn from_iter<I: IntoIterator<Item = Jobs>>(families: I) -> Self {
-        families.into_iter().map(|family| family.searcher).collect::<Searcher>().into()
+        let (searchers, entries): (Vec<_>, Vec<_>) = families.into_iter().map(|it| (it.searcher, it.entries)).unzip();
+        Self { searcher: searchers.into_iter().collect(), entries: entries.into_iter().flatten().collect() }
     }
 }

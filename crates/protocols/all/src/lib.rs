@@ -33,38 +33,17 @@ macro_rules! register {
 
         /// Searches, sweeps, the lesson check and grading for all protocols.
         pub fn jobs() -> Jobs {
-            let jobs = [$(Jobs::from($package::Family::searcher())),*].into_iter().collect();
-            boards().into_iter().fold(jobs, Jobs::with_board)
+            [$(Jobs::from($package::Family::searcher()).with_boards($package::Family::BOARDS)),*].into_iter().collect()
+        }
+
+        /// The boards of the protocols that have one.
+        pub fn boards() -> Vec<AnyBoard> {
+            [$($package::Family::BOARDS),*].concat()
         }
     };
 }
 
 include!(concat!(env!("OUT_DIR"), "/families.rs"));
-
-/// The boards of the protocols that have one.
-pub fn boards() -> Vec<AnyBoard> {
-    vec![
-        AnyBoard::of::<rpc::Rpc>(),
-        AnyBoard::of::<paxos::Paxos>(),
-        AnyBoard::of::<raft::Raft>(),
-        AnyBoard::of::<zab::Zab>(),
-        AnyBoard::of::<two_phase_commit::TwoPhaseCommit>(),
-        AnyBoard::of::<redis::RedisLock>(),
-        AnyBoard::of::<hash_ring::HashRing>(),
-        AnyBoard::of::<cache::Cache>(),
-        AnyBoard::of::<pbft::Pbft>(),
-        AnyBoard::of::<causal_broadcast::CausalBroadcast>(),
-        AnyBoard::of::<crdt::Crdt>(),
-        AnyBoard::of::<kafka::Kafka>(),
-        AnyBoard::of::<checkout::Checkout>(),
-        AnyBoard::of::<primary_backup::PrimaryBackup>(),
-        AnyBoard::of::<quorum_store::QuorumStore>(),
-        AnyBoard::of::<raft_complete::RaftComplete>(),
-        AnyBoard::of::<zookeeper::ZooKeeper>(),
-        AnyBoard::of::<redis::Redlock>(),
-        AnyBoard::of::<multi_paxos::MultiPaxos>(),
-    ]
-}
 
 /// The IDs of all protocols.
 pub const IDS: &[&str] = &joined::<_, { total(IDS_BY_FAMILY) }>(IDS_BY_FAMILY);

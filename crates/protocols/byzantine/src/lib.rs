@@ -5,4 +5,4 @@
 
 pub mod pbft;
 
-quorum_common::family!("byzantine": pbft::Pbft);
+quorum_common::family!("byzantine": pbft::Pbft; boards: pbft::Pbft);

@@ -6,4 +6,4 @@
 pub mod chubby;
 pub mod multi_paxos;
 
-quorum_common::family!("chubby": multi_paxos::MultiPaxos, chubby::Chubby);
+quorum_common::family!("chubby": multi_paxos::MultiPaxos, chubby::Chubby; boards: multi_paxos::MultiPaxos);

@@ -6,4 +6,4 @@
 pub mod three_phase_commit;
 pub mod two_phase_commit;
 
-quorum_common::family!("commitment": two_phase_commit::TwoPhaseCommit, three_phase_commit::ThreePhaseCommit);
+quorum_common::family!("commitment": two_phase_commit::TwoPhaseCommit, three_phase_commit::ThreePhaseCommit; boards: two_phase_commit::TwoPhaseCommit);

@@ -1,10 +1,11 @@
 //! Turns a package into a family.
 
-/// Declares a family with its ID and its protocols: `family!("raft": raft::Raft, rpc::Rpc);`. This defines the type
-/// `Family` and the package's [`Handler`](crate::handler!). With the feature `jobs`, it defines the function `jobs` too.
+/// Declares a family with its ID, its protocols, and those of them that have a board:
+/// `family!("raft": raft::Raft, rpc::Rpc; boards: rpc::Rpc);`. This defines the type `Family` and the package's
+/// [`Handler`](crate::handler!). With the feature `jobs`, it defines the function `jobs` too.
 #[macro_export]
 macro_rules! family {
-    ($id:literal: $($protocol:ty),+ $(,)?) => {
+    ($id:literal: $($protocol:ty),+ $(,)? $(; boards: $($playable:ty),+ $(,)?)?) => {
         /// This package's protocols.
         #[derive(Debug)]
         pub enum Family {}
@@ -21,52 +22,35 @@ macro_rules! family {
             }
         }
 
-        $crate::searcher_function!();
+        impl Family {
+            /// The boards of this package's protocols.
+            pub const BOARDS: &[$crate::AnyBoard] = &[$($($crate::AnyBoard::of::<$playable>()),+)?];
+
+            /// Searches and sweeps this package's protocols.
+            // Natively, they're compiled here, once for the tests and the command line. In the page, only the family's
+            // engine compiles them, so that a game doesn't wait for that.
+            #[cfg_attr(target_family = "wasm", inline)]
+            #[cfg_attr(not(target_family = "wasm"), inline(never))]
+            pub fn searcher() -> $crate::Searcher {
+                $crate::Searcher::of::<Family>()
+            }
+        }
+
         $crate::jobs_function!();
         $crate::handler!();
     };
 }
 
-// A `cfg` inside of a macro would test the features of the package that uses it, so each of these macros exists twice.
-#[cfg(not(feature = "lazy-searcher"))]
-#[doc(hidden)]
-#[macro_export]
-macro_rules! searcher_function {
-    () => {
-        impl Family {
-            /// Searches and sweeps this package's protocols.
-            // They're compiled here, once for the tests and the command line.
-            #[inline(never)]
-            pub fn searcher() -> $crate::Searcher {
-                $crate::Searcher::of::<Family>()
-            }
-        }
-    };
-}
-
-#[cfg(feature = "lazy-searcher")]
-#[doc(hidden)]
-#[macro_export]
-macro_rules! searcher_function {
-    () => {
-        impl Family {
-            /// Searches and sweeps this package's protocols.
-            #[inline]
-            pub fn searcher() -> $crate::Searcher {
-                $crate::Searcher::of::<Family>()
-            }
-        }
-    };
-}
-
+// A `cfg` inside of a macro would test the features of the package that uses it, so this macro exists twice.
 #[cfg(feature = "jobs")]
 #[doc(hidden)]
 #[macro_export]
 macro_rules! jobs_function {
     () => {
         /// Searches, sweeps, the lesson check and grading for this package's protocols.
+        #[inline]
         pub fn jobs() -> $crate::Jobs {
-            Family::searcher().into()
+            $crate::Jobs::from(Family::searcher()).with_boards(Family::BOARDS)
         }
     };
 }

@@ -29,6 +29,8 @@ pub mod words;
 
 #[doc(hidden)]
 pub use quorum_checker::Searcher;
+#[doc(hidden)]
+pub use quorum_game::AnyBoard;
 #[cfg(feature = "jobs")]
 #[doc(hidden)]
 pub use quorum_jobs::Jobs;

@@ -6,4 +6,4 @@
 pub mod etcd;
 pub mod raft_complete;
 
-quorum_common::family!("etcd": raft_complete::RaftComplete, etcd::Etcd);
+quorum_common::family!("etcd": raft_complete::RaftComplete, etcd::Etcd; boards: raft_complete::RaftComplete);

@@ -6,4 +6,4 @@
 pub mod causal_broadcast;
 pub mod gossip;
 
-quorum_common::family!("groups": causal_broadcast::CausalBroadcast, gossip::Gossip);
+quorum_common::family!("groups": causal_broadcast::CausalBroadcast, gossip::Gossip; boards: causal_broadcast::CausalBroadcast);

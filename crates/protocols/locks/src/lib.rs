@@ -5,4 +5,4 @@
 
 pub mod redis;
 
-quorum_common::family!("locks": redis::RedisLock, redis::Redlock);
+quorum_common::family!("locks": redis::RedisLock, redis::Redlock; boards: redis::RedisLock, redis::Redlock);

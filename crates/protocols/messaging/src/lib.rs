@@ -7,4 +7,4 @@ pub mod checkout;
 pub mod kafka;
 pub mod work_queue;
 
-quorum_common::family!("messaging": kafka::Kafka, work_queue::WorkQueue, checkout::Checkout);
+quorum_common::family!("messaging": kafka::Kafka, work_queue::WorkQueue, checkout::Checkout; boards: kafka::Kafka, checkout::Checkout);

@@ -6,4 +6,4 @@
 pub mod abd;
 pub mod crdt;
 
-quorum_common::family!("objects": abd::Abd, crdt::Crdt);
+quorum_common::family!("objects": abd::Abd, crdt::Crdt; boards: crdt::Crdt);

@@ -5,4 +5,4 @@
 
 pub mod paxos;
 
-quorum_common::family!("paxos": paxos::Paxos);
+quorum_common::family!("paxos": paxos::Paxos; boards: paxos::Paxos);

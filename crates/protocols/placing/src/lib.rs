@@ -5,4 +5,4 @@
 
 pub mod hash_ring;
 
-quorum_common::family!("placing": hash_ring::HashRing);
+quorum_common::family!("placing": hash_ring::HashRing; boards: hash_ring::HashRing);

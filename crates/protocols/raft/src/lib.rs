@@ -7,4 +7,4 @@ pub mod complete;
 pub mod raft;
 pub mod rpc;
 
-quorum_common::family!("raft": raft::Raft, rpc::Rpc);
+quorum_common::family!("raft": raft::Raft, rpc::Rpc; boards: rpc::Rpc, raft::Raft);

@@ -6,4 +6,4 @@
 pub mod primary_backup;
 pub mod quorum_store;
 
-quorum_common::family!("replication": primary_backup::PrimaryBackup, quorum_store::QuorumStore);
+quorum_common::family!("replication": primary_backup::PrimaryBackup, quorum_store::QuorumStore; boards: primary_backup::PrimaryBackup, quorum_store::QuorumStore);

@@ -95,7 +95,7 @@ macro_rules! standard_tests {
 
             #[test]
             fn the_listing_for_the_page_is_current() {
-                $crate::listing::check::<Family>();
+                $crate::listing::check::<Family>(Family::BOARDS.iter().map(|board| board.id));
             }
         }
     };

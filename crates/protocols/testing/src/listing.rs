@@ -11,7 +11,7 @@ fn message(english: &str, id: &str) -> String {
 }
 
 /// Compares the file with what the protocols declare.
-pub fn check<F: Family>() {
+pub fn check<F: Family>(boards: impl Iterator<Item = &'static str>) {
     let protocols: Vec<Listing> = F::IDS.iter().filter_map(|id| Listing::of::<F>(id)).collect();
     for view in protocols.iter().flat_map(|listing| &listing.view.settings).filter(|view| !view.values.is_empty()) {
         let values = view.setting.min..=view.setting.max;
@@ -22,6 +22,7 @@ pub fn check<F: Family>() {
         protocols.iter().flat_map(Listing::texts).map(|text| message(&all, &text.id)).collect();
     english.sort();
     english.dedup();
-    let json = serde_json::to_string_pretty(&FamilyListing { protocols, english }).expect("plain data");
+    let boards = boards.map(str::to_owned).collect();
+    let json = serde_json::to_string_pretty(&FamilyListing { boards, protocols, english }).expect("plain data");
     crate::files::check_golden("protocols.json", &(json + "\n"), "UPDATE_GOLDENFILES");
 }

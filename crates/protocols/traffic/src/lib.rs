@@ -15,5 +15,6 @@ quorum_common::family!(
     cache::Cache,
     search::Search,
     service_mesh::ServiceMesh,
-    autoscaler::Autoscaler
+    autoscaler::Autoscaler;
+    boards: cache::Cache
 );

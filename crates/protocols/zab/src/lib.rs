@@ -6,4 +6,4 @@
 pub mod zab;
 pub mod zookeeper;
 
-quorum_common::family!("zab": zab::Zab, zookeeper::ZooKeeper);
+quorum_common::family!("zab": zab::Zab, zookeeper::ZooKeeper; boards: zab::Zab, zookeeper::ZooKeeper);

@@ -10,7 +10,7 @@ use quorum_kernel::Text;
 pub const LINK_VERSION: char = '1';
 /// The longest payload that can be read, in characters.
 pub const PAYLOAD_MAX: usize = 256 << 10;
-/// The longest address that most programs for sending links don't cut off, in characters.
+/// The longest address that gets no warning, in characters. Some mail programs already cut off links at 1,024.
 pub const ADDRESS_SAFE: usize = 8_000;
 /// The longest lesson ID in an address.
 const ID_MAX: usize = 100;

@@ -11,6 +11,8 @@ use crate::{Network, Scenario};
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(bound(deserialize = "'de: 'static"))]
 pub struct FamilyListing {
+    /// The IDs of its protocols that have a board.
+    pub boards: Vec<String>,
     /// Its protocols, in order.
     pub protocols: Vec<Listing>,
     /// The English messages that they name, in Fluent syntax. The rest comes with the family's engine.

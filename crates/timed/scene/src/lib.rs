@@ -14,7 +14,7 @@ mod wire;
 pub use command::{Answer, Command, LessonSource, ManualAction, Reply, recorded_code, recorded_lesson};
 pub use consistency::{answered, model_verdicts};
 pub use lazy::Lazy;
-pub use lesson_files::{bad_lesson, read_lesson};
+pub use lesson_files::bad_lesson;
 pub use model::*;
 pub use problem::{Problem, bad_recording};
 pub use quorum_checker::search_job;

@@ -1,26 +1,33 @@
-//! The programs of a family, which the page starts in workers when it needs them.
+//! A family's program, which the page starts in one worker for a run, and in others for searches, checks and grading.
 //!
-//! The engine receives [`EngineRequest`]s and answers each with a [`WorkerMessage`]. The other program is in [`search`], so
-//! that watching a run doesn't download it. A family that has games also has a [`board`].
+//! It first sends [`WorkerMessage::Ready`]. It then answers each [`EngineRequest`] with a [`WorkerMessage`], both in postcard.
+//! The other jobs come as JSON.
 
-pub mod search;
+mod search;
 
-pub use quorum_game_worker::{board, now_ms, send_json};
-
-use quorum_scene::{EngineRequest, Family, Problem, Text, WorkerMessage};
-use quorum_timed_engine::Engine;
+pub use quorum_game_worker::{now_ms, send_json};
 
 use quorum_game_worker::{self as worker, Message};
+use quorum_jobs::Jobs;
+use quorum_kernel::{Family, Text};
+use quorum_scene::{EngineRequest, Problem, WorkerMessage};
+use quorum_timed_engine::Engine;
 
-/// Handles commands for as long as the worker lives.
-pub fn serve<F: Family>() {
-    serve_with::<F>("", |_| false);
+/// Handles commands and jobs for as long as the worker lives.
+pub fn serve<F: Family>(jobs: Jobs) {
+    listen(Engine::of::<F>(), search::handler(jobs), &F::english());
 }
 
-/// Like [`serve`], for an engine that has more English text than its protocols' and can do other jobs. `other_job` gets
-/// every message that's a text, and returns whether it has handled it.
-pub fn serve_with<F: Family>(words: &str, other_job: fn(&str) -> bool) {
-    let mut engine = Engine::of::<F>();
+/// Like [`serve`], for an engine with jobs of its own. `other_job` gets every message that's a text, and returns whether
+/// it has handled it.
+pub fn serve_with<F: Family>(other_job: fn(&str) -> bool) {
+    listen(Engine::of::<F>(), Box::new(other_job), &F::english());
+}
+
+type OtherJob = Box<dyn Fn(&str) -> bool>;
+
+/// It isn't generic, so that it's compiled once for all families.
+fn listen(mut engine: Engine, other_job: OtherJob, english: &[&str]) {
     worker::on_message(move |message| {
         let request = match message {
             Message::Bytes(bytes) => EngineRequest::from_bytes(&bytes),
@@ -34,5 +41,5 @@ pub fn serve_with<F: Family>(words: &str, other_job: fn(&str) -> bool) {
         };
         worker::send_bytes(WorkerMessage::Answer(answer).to_bytes());
     });
-    worker::send_bytes(WorkerMessage::ready_bytes(&(F::english().concat() + words)));
+    worker::send_bytes(WorkerMessage::ready_bytes(&english.concat()));
 }

@@ -1,7 +1,7 @@
-//! A family's program that searches for violations, checks lessons and grades hand-ins.
+//! Searches for violations, checks lessons and grades hand-ins.
 //!
-//! Like an engine, it first sends [`WorkerMessage::Ready`]. It then receives [`SearchRequest`]s and [`ToolRequest`]s,
-//! and answers in JSON. Before a search's first [`SearchReply`], it sends its scope. It searches in slices and
+//! The worker receives [`SearchRequest`]s and [`ToolRequest`]s, and answers in JSON.
+//! Before a search's first [`SearchReply`], it sends its scope. It searches in slices and
 //! handles messages between them, so a search can be paused. To cancel a search, the page terminates the worker.
 
 use std::{cell::RefCell, rc::Rc};
@@ -10,13 +10,11 @@ use quorum_checker::{
     Limit,
     search_job::{RunningSearch, SearchJob, SearchReply, SearchRequest, SearchResult},
 };
-use quorum_game::{AnyBoard, Playable};
 use quorum_jobs::{Jobs, check_json};
-use quorum_kernel::{Family, Text};
+use quorum_kernel::Text;
 use quorum_lesson::ToolRequest;
-use quorum_scene::WorkerMessage;
 
-use quorum_game_worker::{Message, allocated_bytes, later, now_ms, on_message, send_bytes, send_json};
+use quorum_game_worker::{allocated_bytes, later, now_ms, send_json};
 
 /// The length of a slice, in milliseconds. After each slice, the worker reports its progress and handles messages.
 const SLICE_MS: f64 = 100.0;
@@ -37,8 +35,8 @@ struct SearchWorker {
     spent_ms: f64,
 }
 
-/// Handles requests for as long as the worker lives.
-pub fn serve<F: Family>(jobs: Jobs) {
+/// Returns the function that handles these requests.
+pub fn handler(jobs: Jobs) -> crate::OtherJob {
     let worker = Rc::new(RefCell::new(SearchWorker {
         search: None,
         step: STEP,
@@ -47,17 +45,10 @@ pub fn serve<F: Family>(jobs: Jobs) {
         scheduled: false,
         spent_ms: 0.0,
     }));
-    on_message(move |message| {
-        if let Message::Json(json) = message {
-            handle(&jobs, &worker, &json);
-        }
-    });
-    send_bytes(WorkerMessage::ready_bytes(&F::english().concat()));
-}
-
-/// Like [`serve`], for a family whose protocol `P` has games to check and grade.
-pub fn serve_with_board<F: Family, P: Playable>(jobs: Jobs) {
-    serve::<F>(jobs.with_board(AnyBoard::of::<P>()));
+    Box::new(move |json| {
+        handle(&jobs, &worker, json);
+        true
+    })
 }
 
 fn send(reply: &impl serde::Serialize) {

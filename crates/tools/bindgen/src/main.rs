@@ -14,8 +14,7 @@ fn main() -> Result<()> {
     if kind == "worker" {
         bindgen.no_modules(true)?;
     } else {
-        // Code that loads on demand needs the table of functions, which is one of the linker's exports.
-        bindgen.web(true)?.keep_lld_exports(true);
+        bindgen.web(true)?;
     }
     let mut output = bindgen.input_path(program).typescript(false).omit_default_module_path(false).generate_output()?;
     names::shorten(output.wasm_mut().funcs.iter_mut().filter_map(|function| function.name.as_mut()).collect());

@@ -1,5 +1,5 @@
 //! Names each function after its generic source. The build orders functions by name, so the copies of one function
-//! end up next to each other for gzip. `crates/tools/split` also looks for parts of these names.
+//! end up next to each other for gzip.
 
 /// Replaces each name with its path, and a number that keeps the copies in the order of their types.
 pub fn shorten(mut names: Vec<&mut String>) {

@@ -7,28 +7,27 @@ use std::{
 
 const LIST: &str = include_str!("../../../protocols/all/Cargo.toml");
 
-/// The protocols that have a board. Each has a program for its games, `engine-board-ID`, in its family's package.
-pub const BOARDS: [&str; 19] = [
-    "rpc",
-    "paxos",
-    "raft",
-    "zab",
-    "two-phase-commit",
-    "redis-lock",
-    "hash-ring",
-    "cache",
-    "pbft",
-    "causal-broadcast",
-    "crdt",
-    "kafka",
-    "checkout",
-    "quorum-store",
-    "primary-backup",
-    "raft-complete",
-    "zookeeper",
-    "redlock",
-    "multi-paxos",
-];
+/// A protocol that has a board.
+pub struct Board {
+    /// The protocol's ID.
+    pub id: String,
+    /// Its family's ID.
+    pub family: &'static str,
+}
+
+/// The boards that the families' `protocols.json` list, in order. The first lesson is played on the first one.
+///
+/// # Errors
+/// If a family has no such file, or if it isn't JSON.
+pub fn boards(root: &Path) -> std::io::Result<Vec<Board>> {
+    let mut boards = Vec::new();
+    for family in ids() {
+        let listing: serde_json::Value = fs::read_to_string(folder(root, family).join("protocols.json"))?.parse()?;
+        let ids = listing["boards"].as_array().into_iter().flatten().filter_map(|id| id.as_str());
+        boards.extend(ids.map(|id| Board { id: id.to_owned(), family }));
+    }
+    Ok(boards)
+}
 
 /// The families' IDs, in order. The family `raft` is the package `quorum-raft` in `crates/protocols/raft`.
 pub fn ids() -> impl Iterator<Item = &'static str> {

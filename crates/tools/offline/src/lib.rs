@@ -82,7 +82,11 @@ fn offline_address(path: &str) -> Option<&str> {
         // The start page can show the glossary and the lessons.
         return (!folder.starts_with("lessons/") && folder != "glossary/").then_some(folder);
     }
-    let endings = [".js", ".wasm", ".json", ".md", ".ftl", ".svg", ".css", ".woff2"];
+    // With an offline copy, a page runs the full program, which reads a lesson's sources.
+    if ["/page-play", "/page-guided"].iter().any(|small| path.contains(small)) && program_folder(path).is_some() {
+        return None;
+    }
+    let endings = [".js", ".wasmz", ".json", ".md", ".ftl", ".svg", ".css", ".woff2"];
     let is_loaded = endings.iter().any(|end| path.ends_with(end));
     // A browser that can install the site asks for the manifest's icon.
     (is_loaded && !path.ends_with(".schema.json") && path != SERVICE_WORKER || path == "icon.png").then_some(path)

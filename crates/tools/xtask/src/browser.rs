@@ -97,11 +97,6 @@ pub fn find_or_install(project: &Project) -> Result<Browser> {
     check_versions(browser)
 }
 
-/// Returns this machine's browser, which doesn't need a driver.
-pub fn chromium(project: &Project) -> Option<PathBuf> {
-    locate(project, "CHROME", &CHROMIUM_NAMES).map(|(file, _)| file)
-}
-
 /// Whether we can start this browser's frames ourselves, and save the time for drawing them.
 pub fn can_skip_drawing(chromium: &Path) -> bool {
     cfg!(target_os = "linux") && chromium.to_string_lossy().contains("headless-shell")

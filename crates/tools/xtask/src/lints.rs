@@ -29,14 +29,11 @@ pub fn clippy(project: &Project, selection: &[&str]) -> Result<()> {
 
 /// Runs clippy on the page, the engines and their dependencies, as they're compiled for the browser.
 pub fn clippy_wasm(project: &Project) -> Result<()> {
-    let packages = ["quorum-web", "quorum-engine-node", "quorum-engine-files", "quorum-protocols"];
+    let packages = ["quorum-web", "quorum-workers-labs", "quorum-workers-files", "quorum-protocols"];
     // QuickJS's build script compiles its C code, although nothing runs it here.
     let mut selection = vec!["--target", WASM, "--config", "profile.dev.package.rquickjs-sys.opt-level=0"];
     selection.extend(packages.iter().flat_map(|package| ["--package", package]));
-    selection.push("--features=quorum-web/on-demand");
-    clippy(project, &selection)?;
-    // The other runs of clippy leave this program out.
-    clippy(project, &["--package", "quorum-on-demand"])
+    clippy(project, &selection)
 }
 
 /// Checks and lints the JavaScript that has types in JSDoc comments.
@@ -73,7 +70,6 @@ pub fn javascript(project: &Project) -> Result<()> {
     let workshop = ["api", "elements", "judge", "language", "local", "recap"]
         .map(|name| format!("www/workshop/workshop-{name}.js"));
     let others = [
-        "crates/tools/on-demand/src/fetch.js",
         "crates/tools/xtask/src/serve/reload.js",
         "tests/e2e/src/first_screen.js",
         "www/built/first-screen.js",

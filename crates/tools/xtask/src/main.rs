@@ -113,7 +113,7 @@ fn run() -> Result<()> {
             nothing_left(args)?;
             if is_quick {
                 tools::for_compiling(&project)?;
-                site::build_quickly(&project, site::Binary::all(&project), &public_url, &dist, solutions)?;
+                site::build_quickly(&project, site::Binary::all(&project)?, &public_url, &dist, solutions)?;
             } else {
                 tools::for_builds(&project)?;
                 site::build(&project, &public_url, &dist, solutions)?;

@@ -30,7 +30,7 @@ pub struct Pin {
 pub const TRUNK: Pin = Pin {
     program: "trunk",
     package: "trunk",
-    version: "0.22.1",
+    version: "0.22.3",
     why: "the release checks try `trunk serve`",
     minutes: 4,
     options: &[],
@@ -90,7 +90,7 @@ mod tests {
         let line = "trunk-version = \">=0.21.14, <0.23\"";
         assert!(read("Trunk.toml").lines().any(|l| l == line) && TRUNK.version.starts_with("0.22."), "{line}");
         let command = format!("`cargo install --locked trunk@{}`", TRUNK.version);
-        for page in ["README.md", "README.zh.md", "docs/hosting.md"] {
+        for page in ["README.md", "README.zh.md", "docs/install.md"] {
             assert!(read(page).contains(&command), "{page} is missing {command}");
         }
     }

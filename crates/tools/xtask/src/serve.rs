@@ -39,7 +39,7 @@ pub fn serve(project: Project, mut options: Arguments) -> Result<()> {
     }
     shell::be_quiet();
     let watch = Watch::new(&["crates", "www", "lessons", "docs/teaching"].map(|folder| project.root.join(folder)))?;
-    let programs = Binary::all(&project);
+    let programs = Binary::for_developers(&project)?;
     let host = Arc::new(Host::new(project, programs));
     let server = {
         let host = host.clone();

@@ -39,7 +39,7 @@ const FULL: &[Phase] = &[
     LINTS,
     &[
         &[("native tests, with the sweeps and all lessons", |project| run_all(native_tests(project)))],
-        &[("optimized build and its sizes", stages::optimized_build)],
+        &[("optimized build", stages::optimized_build)],
     ],
     &[&[("browser tests on the optimized site", |project| {
         run_all(stages::browser_command(project, &stages::optimized_site(project))?)

@@ -6,6 +6,7 @@ mod lessons;
 mod page;
 mod protocols;
 mod wording;
+mod workers;
 
 use crate::project::Project;
 use std::path::{Path, PathBuf};
@@ -74,15 +75,17 @@ fn no_family_depends_on_the_lessons_the_scene_or_the_texts() {
     assert!(page.contains("quorum-lesson") && page.contains("quorum-text"), "this test looks for the wrong names");
     let mut wrong = Vec::new();
     for id in quorum_families::ids() {
-        let (family, engine) =
-            (uses(&format!("quorum-{id}"), "normal,dev"), uses(&format!("quorum-engine-{id}"), "normal"));
+        let family = uses(&format!("quorum-{id}"), "normal,dev");
         wrong.extend(
             ["quorum-lesson", "quorum-scene", "quorum-text"]
                 .iter()
                 .filter(|it| family.contains(*it))
                 .map(|it| format!("{id}: {it}")),
         );
-        wrong.extend(engine.contains("quorum-text v").then(|| format!("{id}'s engine: quorum-text")));
+    }
+    for (workers, other) in [("games", "quorum-lesson"), ("games", "quorum-text"), ("timed", "quorum-text")] {
+        let is_used = uses(&format!("quorum-workers-{workers}"), "normal").contains(other);
+        wrong.extend(is_used.then(|| format!("the workers for {workers}: {other}")));
     }
     assert_none(wrong, "remove these dependencies");
 }
@@ -100,7 +103,7 @@ fn the_core_and_the_page_depend_on_no_protocol() {
             .iter()
             .any(|it| path.starts_with(format!("crates/{it}")));
         if !is_core
-            && !["web", "pages", "protocol-list"].iter().any(|app| path.starts_with(format!("crates/apps/{app}")))
+            && !["web", "static-html", "protocol-list"].iter().any(|app| path.starts_with(format!("crates/apps/{app}")))
         {
             continue;
         }
@@ -112,6 +115,24 @@ fn the_core_and_the_page_depend_on_no_protocol() {
         wrong.extend(named.map(|named| format!("{}: {named}", name(path))));
     }
     assert_none(wrong, "only the command line and the tests link protocols");
+}
+
+/// `ARCHITECTURE.md` shows this order.
+#[test]
+fn each_layer_only_builds_on_those_before_it() {
+    const LAYERS: [&str; 4] = ["crates/simulation/", "crates/game/", "crates/lessons/", "crates/timed/"];
+    let packages = Project::read().expect("the workspace can be read").packages;
+    let layer = |name: &str| {
+        let package = packages.iter().find(|package| package.name == name)?;
+        LAYERS.iter().position(|folder| package.folder.starts_with(folder))
+    };
+    assert_eq!([layer("quorum-kernel"), layer("quorum-scene")], [Some(0), Some(3)], "this test finds no layers");
+    let mut wrong = Vec::new();
+    for package in packages.iter().filter(|package| layer(&package.name).is_some()) {
+        let later = package.dependencies.iter().filter(|other| layer(other) > layer(&package.name));
+        wrong.extend(later.map(|other| format!("{}: {other}", package.name)));
+    }
+    assert_none(wrong, "move what these packages share to the earlier layer");
 }
 
 #[test]

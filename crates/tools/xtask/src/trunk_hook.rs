@@ -9,8 +9,8 @@ use std::path::PathBuf;
 /// Writes the site into trunk's folder, in place of the page that trunk has made from `www/trunk.html`.
 pub fn build_for_trunk(project: &Project) -> Result<()> {
     let out = PathBuf::from(std::env::var_os("TRUNK_STAGING_DIR").context("only trunk can run this command")?);
-    let programs = &Binary::all(project);
     let is_release = std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    let programs = &if is_release { Binary::all(project)? } else { Binary::for_developers(project)? };
     let (compiled, contents) = &if is_release {
         tools::for_builds(project)?;
         Contents::read_during(project, || site::release(project, programs))?
@@ -31,7 +31,7 @@ pub fn build_for_trunk(project: &Project) -> Result<()> {
         (Audience::Developer { reload: &reload }, Solutions::Included)
     };
     let site = Site { root, contents, programs, compiled, public_url: "./", solutions, audience };
-    let (files, _) = site.files()?;
+    let files = site.files()?;
     std::fs::remove_file(out.join("index.html"))?;
     Ok(quorum_offline::write_site(&out, &files.0)?)
 }

@@ -1,5 +1,5 @@
 
-# The image's own Go and Python are years older than students'. These are the versions in docs/other-languages.md.
+# The image's own Go and Python are years older than students'. These are the versions in docs/write-a-node.md.
 languages="${QUORUM_LANGUAGES:-/opt/quorum}"
 umask 022
 if ! mamba="$(command -v micromamba)"; then

@@ -8,8 +8,10 @@ use std::{
 };
 
 use anyhow::{Context, Result, anyhow, ensure};
-use quorum_lesson::{Bundle, Curriculum, Lesson, edition_file, prose::without_comments, student_copy};
-use quorum_scene::read_lesson;
+use quorum_lesson::{
+    Bundle, CompiledGame, Curriculum, Lesson, Summary, edition_file, prose::without_comments, read_lesson,
+    student_copy, summaries_file,
+};
 use quorum_sim::saved::strict_json;
 use quorum_text::say;
 use serde_json::{Value, json};
@@ -139,7 +141,7 @@ impl Site {
         }
     }
 
-    /// Puts new lessons on the start page. It reads a lesson's own files if there's no summary.
+    /// Puts new lessons on the start page.
     fn list(&mut self, ids: &[String]) -> Result<()> {
         let (listed, mut index) = (self.curriculum()?, strict_json(&self.text(INDEX)).parse::<Value>()?);
         let new: Vec<_> =
@@ -155,12 +157,43 @@ impl Site {
             replaced.retain(|id, _| !ids.contains(id));
         }
         self.set(INDEX, &index.to_string());
-        for path in self.paths(|path| path.starts_with("lessons/summaries/") && path.ends_with(".json")) {
-            let mut summaries: Vec<Value> = serde_json::from_str(&self.text(&path))?;
+        for language in self.languages() {
+            let Some(file) = self.get(&summaries_file(&language)) else { continue };
+            let mut summaries: Vec<Value> = serde_json::from_slice(file)?;
             summaries.retain(|summary| ids.iter().all(|id| summary["id"] != **id));
-            self.set(&path, &Value::from(summaries).to_string());
+            let read = |id: &String| {
+                let (json, markdown) = self.sources(id, &language)?;
+                Some(json!(Summary::read(id, &json, &language, &markdown)?))
+            };
+            summaries.extend(ids.iter().filter_map(read));
+            self.set(&summaries_file(&language), &Value::from(summaries).to_string());
         }
+        ids.iter().for_each(|id| self.compile(id));
         Ok(())
+    }
+
+    /// The codes of English and of the site's translations.
+    fn languages(&self) -> Vec<String> {
+        self.0.keys().filter_map(|path| quorum_offline::language_of(path)).chain(["en"]).map(str::to_owned).collect()
+    }
+
+    /// A lesson's `lesson.json`, and its text in a language.
+    fn sources(&self, id: &str, language: &str) -> Option<(String, String)> {
+        let Bundle { json, mut texts } = Bundle::new(self.text(&format!("lessons/{id}/lesson.json")));
+        let file = format!("lessons/{id}/{language}.md");
+        Some((json, texts.remove(language).or_else(|| self.get(&file).map(|_| self.text(&file)))?))
+    }
+
+    /// Replaces a lesson's compiled files with those of its sources, if it's a game.
+    fn compile(&mut self, id: &str) {
+        for language in self.languages() {
+            let path = CompiledGame::path(id, &language);
+            let sources = self.sources(id, &language);
+            match sources.and_then(|(json, markdown)| CompiledGame::compile(id, &json, &language, &markdown)) {
+                Some(bytes) => self.0.insert(path, bytes.into()),
+                None => self.0.remove(&path),
+            };
+        }
     }
 
     fn paths(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
@@ -187,6 +220,8 @@ impl Site {
                     self.set(&text, &markdown);
                 }
             }
+            self.remove_first_screens(&format!("{folder}index.html"));
+            self.compile(folder.trim_start_matches("lessons/").trim_end_matches('/'));
         }
         for path in self.paths(|path| path.starts_with("lessons/editions/") && is_meant(path, ".json")) {
             self.set(&path, &student_copy(&self.text(&path)));

@@ -1,9 +1,9 @@
 //! Fetches the files of a lesson: its structure and its prose.
 
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc, sync::OnceLock};
 
 use quorum_kernel::Text;
-use quorum_lesson::{Bundle, Curriculum, Lesson, edition_file, prose::Prose, student_copy};
+use quorum_lesson::{Bundle, CompiledGame, Curriculum, Lesson, edition_file, prose::Prose, student_copy};
 use quorum_text::{ENGLISH, Language};
 use yew::{hook, use_mut_ref};
 
@@ -11,8 +11,25 @@ use super::{drafts::load_draft, earlier_progress, load_progress, stored_name};
 use crate::platform::{
     Loaded, Query, Route,
     browser::{keys_in, tab_storage},
-    fetch_text, pack, unpack, use_refreshed, use_translation,
+    fetch_text, pack,
+    site::fetch_bytes,
+    switching::switch_page_to_full,
+    unpack, use_refreshed, use_translation,
 };
+
+/// Empty in the program for games.
+pub(super) static PARSERS: OnceLock<Parsers> = OnceLock::new();
+
+type LessonWithText = (Lesson, Prose, Option<Text>);
+
+pub(super) struct Parsers {
+    pub structure: fn(&str) -> Result<Lesson, Text>,
+    pub with_text: fn(&str, &str, &str, &str) -> Result<LessonWithText, Text>,
+}
+
+fn parsers() -> Result<&'static Parsers, Text> {
+    PARSERS.get().ok_or_else(|| Text::new("problem-engine"))
+}
 
 /// Fetches the site's curriculum.
 ///
@@ -60,7 +77,12 @@ impl LessonFiles {
     pub async fn fetch(id: &str, language: &Language) -> Result<Self, Text> {
         let in_tab =
             tab_storage().and_then(|storage| serde_json::from_str(&storage.get_item(&tab_key(id)).ok()??).ok());
-        if let Some(bundle) = in_tab.or_else(|| load_draft(id)) {
+        let own = in_tab.or_else(|| load_draft(id));
+        if PARSERS.get().is_none() {
+            let compiled = if own.is_none() { Self::fetch_compiled(id, language).await } else { None };
+            return if let Some(files) = compiled { Ok(files) } else { Err(switch_page_to_full().await) };
+        }
+        if let Some(bundle) = own {
             return Ok(Self::unhosted(Rc::new(bundle), LessonOrigin::File)?.in_language(language));
         }
         Self::fetch_from_site(id, language).await
@@ -73,6 +95,9 @@ impl LessonFiles {
     pub async fn in_edition(self, edition: usize, language: &Language) -> Result<Self, Text> {
         if self.origin != LessonOrigin::Site || !(1..self.lesson.edition()).contains(&edition) {
             return Ok(self);
+        }
+        if PARSERS.get().is_none() {
+            return Err(switch_page_to_full().await);
         }
         let bundle = Bundle::new(fetch_text(&format!("lessons/{}", edition_file(&self.id, edition))).await?);
         Ok(Self::read(&self.id, Rc::new(bundle), LessonOrigin::EarlierEdition, ENGLISH)?.in_language(language))
@@ -106,6 +131,23 @@ impl LessonFiles {
         Query { step, edition, ..Query::default() }
     }
 
+    /// `None` unless the site has it as a game with a complete text in this language.
+    async fn fetch_compiled(id: &str, language: &Language) -> Option<Self> {
+        let bytes = fetch_bytes(&CompiledGame::path(id, &language.code)).await.ok()?;
+        let CompiledGame { json, lesson, prose } = CompiledGame::read(&bytes)?;
+        let (bundle, lesson, prose) =
+            (Rc::new(Bundle { json, texts: BTreeMap::new() }), Rc::new(lesson), Rc::new(prose));
+        Some(Self {
+            id: id.to_owned(),
+            bundle,
+            origin: LessonOrigin::Site,
+            lesson,
+            prose,
+            in_english: None,
+            fault: None,
+        })
+    }
+
     async fn fetch_from_site(id: &str, language: &Language) -> Result<Self, Text> {
         let mut bundle = Bundle::new(fetch_text(&format!("lessons/{id}/lesson.json")).await?);
         for code in [ENGLISH, &language.code] {
@@ -125,7 +167,7 @@ impl LessonFiles {
     /// # Errors
     /// If a file isn't valid. The error says what's wrong, where, and how to fix it.
     pub fn unhosted(bundle: Rc<Bundle>, origin: LessonOrigin) -> Result<Self, Text> {
-        let lesson = Lesson::parse(&bundle.json).map_err(|fault| fault.into_problem())?;
+        let lesson = (parsers()?.structure)(&bundle.json)?;
         Self::read(&lesson.id, bundle, origin, ENGLISH)
     }
 
@@ -155,7 +197,7 @@ impl LessonFiles {
     fn read(id: &str, bundle: Rc<Bundle>, origin: LessonOrigin, language: &str) -> Result<Self, Text> {
         let missing = || Text::new("file-no-words").with("file", format!("{language}.md"));
         let text = bundle.texts.get(language).ok_or_else(missing)?;
-        let (lesson, prose, fault) = quorum_scene::read_lesson(id, &bundle.json, language, text)?;
+        let (lesson, prose, fault) = (parsers()?.with_text)(id, &bundle.json, language, text)?;
         let (lesson, prose) = (Rc::new(lesson), Rc::new(prose));
         Ok(Self { id: id.to_owned(), bundle, origin, lesson, prose, in_english: None, fault })
     }
@@ -203,7 +245,7 @@ impl LessonFiles {
             return Ok(self.route());
         }
         let json = student_copy(&self.bundle.single_file());
-        Lesson::parse(&json).map_err(|_| Text::new("teach-too-large"))?;
+        (parsers()?.structure)(&json).map_err(|_| Text::new("teach-too-large"))?;
         Ok(Route::Packed { lesson: pack(&json).await?, run: None })
     }
 
@@ -245,22 +287,4 @@ pub fn use_lesson_files(id: &str, wanted: Query) -> Loaded<LessonFiles> {
         *is_shown.borrow_mut() |= fetched.is_ok();
         if fetched.is_err() && *is_shown.borrow() { std::future::pending().await } else { fetched }
     })
-}
-
-/// Fetches the lesson that comes next, and then the next one on the beginners' path if that's another. It leaves out those
-/// that haven't loaded.
-#[hook]
-pub fn use_lessons_after(id: &str) -> Vec<LessonFiles> {
-    let (id, language) = (id.to_owned(), use_translation().languages.spoken);
-    let after = use_refreshed((id.clone(), language.clone()), async move {
-        // The lessons in the last language are better than none.
-        let Ok(curriculum) = fetch_curriculum().await else { return std::future::pending().await };
-        let next = curriculum.next(&id, super::chosen_track().as_deref());
-        let mut lessons = Vec::new();
-        for next in next.into_iter().chain(curriculum.next_on_path(&id).filter(|other| Some(*other) != next)) {
-            lessons.extend(LessonFiles::fetch(next, &language).await.ok());
-        }
-        Ok(lessons)
-    });
-    after.ready().cloned().unwrap_or_default()
 }

@@ -21,9 +21,9 @@ use crate::{
     files::{LessonFiles, Terms, Work, due_mistakes, review_href, use_names},
     game::{GameSession, GameView, Storing, new_order, use_game},
     lesson::{NextEngine, confirm_start_over, hand_in_dialog},
-    platform::{Layout, Query, Route, on_demand::on_demand, set_state, site, use_query, use_translation},
-    teach::{check_dialog, teach_dialog},
-    widgets::{StorageRisk, Styled, waiting::plain_part},
+    platform::{Layout, Query, Route, set_state, site, use_query, use_translation},
+    teach::{check_dialog, teach_dialog, was_teach_asked_for},
+    widgets::{StorageRisk, Styled},
 };
 
 #[derive(Properties, PartialEq)]
@@ -56,7 +56,7 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
     let session = use_game(files, work, query.step.clone(), storing, Terms::of(&shared.lesson, &query), *turn);
     let step = session.screen.as_ref().map(|screen| screen.saved.step.clone());
     use_names(files, step.clone());
-    let overlay = use_state_eq(|| None);
+    let overlay = use_state_eq(|| was_teach_asked_for().then_some(Overlay::Teach));
     let (has_ended, set_ended) = (session.has_ended, session.set_ended.clone());
     // A first screen has copies of these, which are about to be removed.
     use_effect_with((step.clone(), has_ended), move |_| {
@@ -150,11 +150,7 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
 }
 
 fn takeaway_dialog(takeaway: Takeaway, files: LessonFiles, screen: Rc<Screen>, on_close: Callback<()>) -> Html {
-    let close = on_close.clone();
-    let code = on_demand!(revision, takeaway: Takeaway, files: LessonFiles, screen: Rc<Screen>, on_close: Callback<()> => html! {
-        <Styled file="revision.css"><TakeawayDialog {takeaway} {files} {screen} {on_close} /></Styled>
-    });
-    plain_part("takeaway", code, Some(close))
+    html! { <Styled key="takeaway" file="revision.css"><TakeawayDialog {takeaway} {files} {screen} {on_close} /></Styled> }
 }
 
 /// Says that the link is damaged, or how the learner compares with the friend who has sent it.

@@ -31,11 +31,7 @@ pub use self::{
     start_over::{confirm_lab_start_over, confirm_start_over},
     terms::{Definitions, english_name},
 };
-use crate::{
-    files::{LessonFiles, Work},
-    platform::on_demand::on_demand,
-    widgets::waiting::plain_part,
-};
+use crate::files::{LessonFiles, Work};
 
 /// Draws text of a lesson on a page without a run, such as the list of lessons.
 pub fn prose_blocks(blocks: &[Block]) -> Html {
@@ -44,9 +40,5 @@ pub fn prose_blocks(blocks: &[Block]) -> Html {
 
 /// The dialog in which a student hands in a lesson. `marks` has the progress in each step.
 pub fn hand_in_dialog(files: LessonFiles, work: Work, marks: Vec<StepMark>, on_close: Callback<()>) -> Html {
-    let close = on_close.clone();
-    let code = on_demand!(extras, files: LessonFiles, work: Work, marks: Vec<StepMark>, on_close: Callback<()> => html! {
-        <HandInDialog {files} {work} {marks} {on_close} />
-    });
-    plain_part("hand-in", code, Some(close))
+    html! { <HandInDialog {files} {work} {marks} {on_close} /> }
 }

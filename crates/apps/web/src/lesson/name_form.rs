@@ -1,12 +1,11 @@
 //! The form that asks for a student's name and ID.
 
 use quorum_lesson::{NAME_MAX, clean_name, plain_id};
-use wasm_bindgen_futures::JsFuture;
 use yew::{Html, Properties, SubmitEvent, UseStateHandle, component, html, use_state};
 
 use crate::{
     files::Work,
-    platform::{field_value, on_demand::on_demand, set_state, site, use_task},
+    platform::{field_value, set_state},
 };
 
 pub fn name_field(typed: &UseStateHandle<String>, readonly: bool) -> Html {
@@ -34,25 +33,14 @@ pub struct NameFormProps {
     pub work: Work,
     /// Whether it's an assignment, which needs the student's ID too.
     pub needs_id: bool,
-    /// Whether to download the screen and the views of a lesson with a clock while the student types.
-    pub downloads_ahead: bool,
 }
 
 /// Asks for the student's name before an assignment, or a lesson in which the name decides the seed.
 #[component]
 pub fn NameForm(props: &NameFormProps) -> Html {
     crate::platform::use_translation();
-    let (typed, downloads_ahead) = (use_state(String::new), props.downloads_ahead);
+    let typed = use_state(String::new);
     let typed_id = use_state(String::new);
-    // If that fails, opening them tries again.
-    use_task((), async move {
-        if downloads_ahead {
-            let _is_loaded = JsFuture::from(site::whole_program_is_loaded()).await;
-            (on_demand!(timed => Html::default()).download)().await?;
-            (on_demand!(details => Html::default()).download)().await?;
-        }
-        Ok(())
-    });
     let (work, name) = (props.work.clone(), clean_name(&typed));
     let id = props.needs_id.then(|| clean_name(&typed_id));
     let disabled = name.is_empty() || id.as_ref().is_some_and(|id| plain_id(id).is_empty());

@@ -5,29 +5,21 @@ use quorum_kernel::Text;
 use yew::{Callback, ContextProvider, Html, component, html, use_callback};
 
 use super::{
-    glossary::GlossaryPage,
-    home::HomePage,
     lesson::LessonPage,
-    links::{PackedPage, shared_page},
     opening::{Files, Outcome, use_files},
-    route::RoutePage,
-    sandboxes::{KeptPage, board_page, sandbox_page},
-    tools::{editor_page, grades_page, history_page},
+    program::{Address, Program},
 };
 use crate::{
     lesson::dead_end,
-    platform::{
-        CurrentLanguage, LanguageAction, Query, Route, choose, on_demand::on_demand, set_state, use_languages,
-        use_route,
-    },
+    platform::{CurrentLanguage, LanguageAction, Query, Route, choose, set_state, use_languages, use_route},
     teach::check_dialog,
-    widgets::{OpenFiles, Styled, drop_veil, success_toast, toast, toast_with, waiting::page},
+    widgets::{OpenFiles, drop_veil, success_toast, toast, toast_with},
 };
 
 #[component]
 pub fn App() -> Html {
     let (route, query, renames) = use_route();
-    let files = use_files(&route);
+    let files = use_files(&route, Program::running().open_files);
     let (languages, dispatch) = use_languages();
     let problem = languages.problem.clone();
     let dismissing = dispatch.clone();
@@ -53,33 +45,15 @@ pub fn App() -> Html {
 fn page_of(route: &Route, query: &Query, renames: u32, files: &Files) -> Html {
     let opened = &files.opened;
     let key = format!("{}{} {} {renames}", route.href(), query.suffix(), opened.count);
-    let run = opened.run_at(route);
     match route.clone() {
-        Route::Home => html! { <HomePage key={opened.count} /> },
-        Route::Sandbox(protocol) => sandbox_page(&key, protocol, run),
-        Route::Board(id) => board_page(&key, id),
-        Route::Kept(id) => html! { <KeptPage {key} {id} /> },
         Route::Lesson(id) => {
+            let run = opened.run_at(route);
             let (files, recorded_step) =
                 (opened.lesson(&id).cloned(), opened.recorded_step.clone().filter(|_| run.is_some()));
             html! { <LessonPage {key} {id} {files} {run} {recorded_step} /> }
         }
-        Route::Track(id) => page(
-            &key,
-            on_demand!(route, id: String => html! { <Styled file="revision.css"><RoutePage {id} /></Styled> }),
-        ),
-        Route::Glossary(term) => {
-            page("glossary", on_demand!(extras, term: Option<String> => html! { <GlossaryPage {term} /> }))
-        }
-        Route::Shared { lesson, run } => {
-            let files = lesson.as_ref().and_then(|id| opened.lesson(id)).cloned();
-            shared_page(&key, lesson, files, run)
-        }
-        Route::Packed { lesson, run } => html! { <PackedPage {key} {lesson} {run} /> },
-        Route::Grades(_) => grades_page((**opened).clone(), files.clear_hand_ins.clone()),
-        Route::Editor(id) => editor_page(&key, id),
-        Route::History => history_page(&key, opened.history.clone()),
         Route::Missing => dead_end(t!("missing-title"), t!("missing-words")),
+        _ => Address { route, key: &key, files }.draw(),
     }
 }
 

@@ -1,13 +1,13 @@
 //! The lessons, in the order of `lessons/index.json`. If one is broken, only its own card says so.
 
 use quorum_kernel::Text;
-use quorum_lesson::{Curriculum, Summary, is_id, summaries_file};
+use quorum_lesson::{Curriculum, Summary};
 use quorum_text::Language;
 use yew::hook;
 
 use crate::{
-    files::{LessonFiles, fetch_curriculum},
-    platform::{Loaded, fetch_text, join_all, use_refreshed, use_translation},
+    files::{fetch_curriculum, fetch_summaries, summary},
+    platform::{Loaded, join_all, use_refreshed, use_translation},
 };
 
 /// A unit of the curriculum, with its lessons.
@@ -47,22 +47,4 @@ async fn fetch_units(language: &Language) -> Result<(Curriculum, Vec<CatalogUnit
         |id: String, lessons: Vec<String>| CatalogUnit { id, lessons: lessons.into_iter().zip(&mut loaded).collect() };
     let units = curriculum.units.iter().cloned().map(|it| unit(it.id, it.lessons)).collect();
     Ok((curriculum, units))
-}
-
-/// Development servers have no summaries.
-async fn fetch_summaries(language: &Language) -> Option<Vec<Summary>> {
-    let file = crate::platform::site::has_summaries(&language.code).then(|| summaries_file(&language.code))?;
-    serde_json::from_str(&fetch_text(&file).await.ok()?).ok()
-}
-
-/// Only downloads the lesson if the site has no summary of it, or if an author has opened their own version in this tab.
-async fn summary(id: String, language: &Language, known: &[Summary]) -> Result<Summary, Text> {
-    match known.iter().find(|summary| summary.id == id) {
-        Some(summary) if !LessonFiles::is_in_tab(&id) => Ok(summary.clone()),
-        _ if is_id(&id) => {
-            let files = LessonFiles::fetch(&id, language).await?;
-            Ok(Summary { in_english: files.in_english.is_some(), ..Summary::of(&files.lesson, &files.prose) })
-        }
-        _ => Err(Text::new("index-no-id").with("id", id.as_str())),
-    }
 }

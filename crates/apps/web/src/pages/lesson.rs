@@ -5,18 +5,13 @@ use std::rc::Rc;
 use quorum_kernel::Text;
 use yew::{ContextProvider, Html, Properties, component, html, use_memo, use_state_eq};
 
-use super::print::PrintPage;
+use super::program::LessonView;
 use crate::{
-    files::{LessonFiles, Terms, Work, assigned_query, use_lesson_files, use_work},
-    game::{GamePage, RevisionSheet, for_review, practice_href},
+    files::{LessonFiles, Terms, assigned_query, use_lesson_files, use_work},
+    game::{for_review, practice_href},
     lesson::{NameForm, draft_banner, edition_banner, lesson_failed, lesson_loading, notice},
-    platform::{Layout, Loaded, Query, on_demand::on_demand, set_state, use_query, use_title, use_translation},
-    teach::{check_dialog, teach_dialog},
-    timed::TimedLesson,
-    widgets::{
-        Styled,
-        waiting::{page, plain_part},
-    },
+    platform::{Layout, Loaded, Query, set_state, use_query, use_title, use_translation},
+    teach::{check_dialog, teach_dialog, was_teach_asked_for},
 };
 
 #[derive(Properties, PartialEq)]
@@ -100,18 +95,18 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     let files = LessonFiles { prose, ..files };
     let is_checking = use_state_eq(|| false);
     let check = set_state(&is_checking);
-    let is_teaching = use_state_eq(|| false);
-    match (layout, student) {
-        (Layout::AnswerKey, _) if files.lesson.student_copy => lesson_failed(&Text::new("print-no-key")),
-        (Layout::Handout | Layout::AnswerKey, _) => print_page(files, layout == Layout::AnswerKey),
-        (Layout::Sheet, _) if files.lesson.revision.is_some() && !files.lesson.student_copy => {
-            let code = on_demand!(revision, files: LessonFiles, work: Work => html! {
-                <Styled file="revision.css"><RevisionSheet {files} {work} /></Styled>
-            });
-            page("sheet", code)
+    let needs_name = student.as_ref().is_some_and(|it| it.name.is_empty() || needs_id && it.student.is_empty());
+    let is_teaching = use_state_eq(|| needs_name && was_teach_asked_for());
+    match layout {
+        Layout::AnswerKey if files.lesson.student_copy => lesson_failed(&Text::new("print-no-key")),
+        Layout::Handout | Layout::AnswerKey => {
+            LessonView::Print { files, with_answers: layout == Layout::AnswerKey }.draw()
         }
-        (Layout::Sheet, _) => lesson_failed(&Text::new("takeaway-no-sheet")),
-        (_, Some(student)) if student.name.is_empty() || needs_id && student.student.is_empty() => {
+        Layout::Sheet if files.lesson.revision.is_some() && !files.lesson.student_copy => {
+            LessonView::Sheet { files, work }.draw()
+        }
+        Layout::Sheet => lesson_failed(&Text::new("takeaway-no-sheet")),
+        _ if needs_name => {
             let teach = set_state(&is_teaching);
             let about = match () {
                 () if needs_id && has_seeds => t!("name-about-id"),
@@ -122,8 +117,7 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
             };
             let form = html! {
                 <>
-                    // The other problem sets start with a space-time diagram.
-                    <NameForm lesson={files.id.clone()} {work} {needs_id} downloads_ahead={!files.lesson.is_game()} />
+                    <NameForm lesson={files.id.clone()} {work} {needs_id} />
                     if files.lesson.has_practice() { <p><a class="btn" href={practice_href(&files.route())} data-practice="">{ t!("practice-first") }</a></p> }
                     if !is_assigned { <p><button class="btn" data-action="teach" onclick={teach.reform(|_| true)}>{ t!("teach") }</button></p> }
                     if *is_teaching && !*is_checking { { teach_dialog(Some(files.clone()), None, check.reform(|_| true), teach.reform(|()| false)) } }
@@ -140,22 +134,8 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
                     if *is_checking { { check_dialog(files.bundle.clone(), check.reform(|()| false)) } }
                 </>
             };
-            html! { <GamePage key={seed.unwrap_or(0)} {files} {work} {banner} {seed} {is_practice} /> }
+            LessonView::Game { files, work, banner, seed, is_practice }.draw()
         }
-        _ => {
-            let run = props.run.clone();
-            let code = on_demand!(timed, files: LessonFiles, run: Option<Rc<str>>, work: Work, seed: Option<u64> => html! {
-                <TimedLesson {files} {run} {work} {seed} />
-            });
-            // The editor has a header of its own.
-            if layout == Layout::Preview { plain_part("timed", code, None) } else { page("timed", code) }
-        }
+        _ => LessonView::Timed { files, run: props.run.clone(), work, seed }.draw(),
     }
-}
-
-fn print_page(files: LessonFiles, with_answers: bool) -> Html {
-    let code = on_demand!(tools, files: LessonFiles, with_answers: bool => html! {
-        <Styled file="tools.css"><PrintPage {files} {with_answers} /></Styled>
-    });
-    page("print", code)
 }

@@ -6,16 +6,12 @@ use super::{lesson::LessonPage, shared::SharedPage};
 use crate::{
     files::{LessonFiles, LessonOrigin},
     lesson::{lesson_failed, lesson_loading},
-    platform::{Loaded, on_demand::on_demand, use_task},
-    widgets::waiting::page,
+    platform::{Loaded, use_task},
 };
 
 /// `lesson` is the ID of the lesson in which the run was recorded, and `run` is the compressed recording.
 pub fn shared_page(key: &str, lesson: Option<String>, files: Option<LessonFiles>, run: String) -> Html {
-    let code = on_demand!(timed, lesson: Option<String>, files: Option<LessonFiles>, run: String => html! {
-        <SharedPage {lesson} {files} {run} />
-    });
-    page(key, code)
+    html! { <SharedPage {key} {lesson} {files} {run} /> }
 }
 
 #[derive(Properties, PartialEq)]

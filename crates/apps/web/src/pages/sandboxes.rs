@@ -1,4 +1,4 @@
-//! Chooses the sandbox for an address or a run. Both come in one download.
+//! Chooses the sandbox for an address or a run.
 
 use std::rc::Rc;
 
@@ -10,14 +10,12 @@ use crate::{
     files::KeptRun,
     game::{ByHandPage, RunSource},
     lesson::run_failed,
-    platform::on_demand::on_demand,
     timed::TimedPage,
-    widgets::waiting::page,
 };
 
 /// The sandbox on a game's board, with a run that the site offers.
 pub fn board_page(key: &str, id: String) -> Html {
-    page(key, on_demand!(sandbox, id: String => html! { <ByHandPage source={RunSource::Site(id)} /> }))
+    html! { <ByHandPage {key} source={RunSource::Site(id)} /> }
 }
 
 /// The sandbox with a run from a link or a file, or else with a new run of a protocol.
@@ -27,11 +25,10 @@ pub fn sandbox_page(key: &str, protocol: Option<String>, run: Option<Rc<str>>) -
 
 /// `kept` is the ID under which the browser keeps the run.
 fn open(key: &str, protocol: Option<String>, run: Option<Rc<str>>, kept: Option<String>) -> Html {
-    let code = on_demand!(sandbox, protocol: Option<String>, run: Option<Rc<str>>, kept: Option<String> => match run {
-        Some(json) if BoardRun::is_in(&json) => html! { <ByHandPage source={RunSource::Json { json, kept }} /> },
-        run => html! { <TimedPage {protocol} {run} {kept} /> },
-    });
-    page(key, code)
+    match run {
+        Some(json) if BoardRun::is_in(&json) => html! { <ByHandPage {key} source={RunSource::Json { json, kept }} /> },
+        run => html! { <TimedPage {key} {protocol} {run} {kept} /> },
+    }
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,4 +1,4 @@
-//! The instructors' pages. Their code is downloaded when one of them is opened.
+//! The instructors' pages.
 
 use yew::{Callback, Html, html};
 
@@ -6,25 +6,21 @@ use super::editor::EditorPage;
 use crate::{
     files::OpenedFiles,
     game::Watch,
-    platform::{browser::GivenFile, on_demand::on_demand},
+    platform::browser::GivenFile,
     teach::{grades::GradesPage, history::HistoryPage},
-    widgets::{Styled, waiting::page},
+    widgets::Styled,
 };
 
 /// `id` is a draft's, or that of a lesson to copy.
 pub fn editor_page(key: &str, id: Option<String>) -> Html {
-    page(key, on_demand!(tools, id: Option<String> => html! { <EditorPage {id} /> }))
+    html! { <EditorPage {key} {id} /> }
 }
 
 pub fn grades_page(opened: OpenedFiles, on_clear: Callback<()>) -> Html {
-    let code = on_demand!(tools, opened: OpenedFiles, on_clear: Callback<()> => {
-        let watch = Callback::from(|level| html! { <Watch {level} /> });
-        html! { <Styled file="tools.css"><GradesPage {opened} {on_clear} {watch} /></Styled> }
-    });
-    page("grades", code)
+    let watch = Callback::from(|level| html! { <Watch {level} /> });
+    html! { <Styled key="grades" file="tools.css"><GradesPage {opened} {on_clear} {watch} /></Styled> }
 }
 
 pub fn history_page(key: &str, file: Option<GivenFile>) -> Html {
-    let code = on_demand!(tools, file: Option<GivenFile> => html! { <Styled file="tools.css"><HistoryPage {file} /></Styled> });
-    page(key, code)
+    html! { <Styled {key} file="tools.css"><HistoryPage {file} /></Styled> }
 }

@@ -55,7 +55,7 @@ export async function read_files(source, max_bytes) {
 const bytes_of = async file => new Uint8Array(await file.arrayBuffer());
 
 /**
- * The message for the worker in `crates/timed/history-import`.
+ * The message for the worker in `crates/apps/workers/files`.
  * @type {(kind: string, paths: string[], files: (Blob | string)[]) => Promise<object>}
  */
 export const files_request = async (kind, paths, files) =>

@@ -1,6 +1,6 @@
 //! Browser features that are called through `browser.js`: compression, files and the clipboard.
 
-use js_sys::{Array, Uint8Array};
+use js_sys::{Array, Promise, Uint8Array};
 use quorum_kernel::Text;
 use quorum_scene::saved::{check_is_text, with_line_feeds};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure, prelude::wasm_bindgen};
@@ -97,18 +97,21 @@ pub struct GivenFile {
     pub source: JsValue,
 }
 
-/// Reads the files of a drop's `DataTransfer` or a picker's `FileList`, also from folders, up to `max_bytes` each. The
-/// result is `None` if there are too many, or if one can't be read. Reading starts at once, because the list of files is
-/// empty after its event.
-pub fn read_files(source: &JsValue, max_bytes: usize) -> impl Future<Output = Option<Vec<GivenFile>>> + use<> {
-    let read = JsFuture::from(script::read_files(source, (max_bytes + 1) as f64));
+/// Starts to read the files of a drop's `DataTransfer` or a picker's `FileList`, also from folders, up to `max_bytes` each.
+/// That can't wait, because the list of files is empty after its event.
+pub fn read_files(source: &JsValue, max_bytes: usize) -> Promise {
+    script::read_files(source, (max_bytes + 1) as f64)
+}
+
+/// The result of [`read_files`]. `None` if there are too many files, or if one can't be read.
+pub async fn given_files(read: Promise, max_bytes: usize) -> Option<Vec<GivenFile>> {
     let to_file = move |parts: JsValue| {
         let parts: Array = parts.dyn_into().ok()?;
         let bytes = parts.get(1).dyn_into::<Uint8Array>().ok()?.to_vec();
         let is_too_long = bytes.len() > max_bytes;
         Some(GivenFile { path: parts.get(0).as_string()?, text: utf8_text(&bytes), is_too_long, source: parts.get(2) })
     };
-    async move { read.await.ok()?.dyn_into::<Array>().ok()?.iter().map(to_file).collect() }
+    JsFuture::from(read).await.ok()?.dyn_into::<Array>().ok()?.iter().map(to_file).collect()
 }
 
 /// Reads UTF-8, which needs no worker and therefore works offline.

@@ -1,7 +1,6 @@
-//! What the users of a family's programs share: the address of its search, and how to read their messages.
+//! What the users of a family's program share: its address, and how to read its messages.
 
 use js_sys::Uint8Array;
-use quorum_kernel::Program;
 use quorum_protocol_list::{FIRST_FAMILY, family_of};
 use quorum_scene::WorkerMessage;
 use wasm_bindgen::{JsCast, JsValue};
@@ -15,11 +14,8 @@ pub fn read(data: JsValue) -> Option<WorkerMessage> {
     Some(message)
 }
 
-/// The start script of the program that searches, checks and grades for a protocol. If there's no such protocol, any
+/// The start script of the program that runs, searches, checks and grades a protocol. If there's no such protocol, any
 /// program can say so.
-pub fn search_script(protocol: &str) -> String {
-    match family_of(protocol).unwrap_or(FIRST_FAMILY) {
-        Program::PROTOCOL => format!("engine.js?{protocol}"),
-        family => format!("engine.js?search-{family}"),
-    }
+pub fn script(protocol: &str) -> String {
+    format!("engine.js?{}", family_of(protocol).unwrap_or(FIRST_FAMILY))
 }

@@ -113,7 +113,7 @@ async fn load_first_language(language: Language, dispatch: &UseReducerDispatcher
     let is_short = load_language(language.clone(), dispatch).await;
     if is_short {
         let turn = CHOICES.get();
-        let _due = JsFuture::from(site::whole_program_is_loaded()).await;
+        let _due = JsFuture::from(site::page_has_settled()).await;
         if CHOICES.get() == turn {
             load_language(language, dispatch).await;
         }

@@ -64,7 +64,18 @@ export const offline_state = () => site.offline?.state;
 export const has_update = () => Boolean(site.offline?.outdated);
 export const download_all = () => { site.offline.downloadAll(); };
 export const share_translation = text => window.quorumTranslate(text);
-export const whole_program_is_loaded = () => site.settled.then(() => quorumParts.complete);
+export const page_has_settled = () => site.settled;
+
+// Resolves to the function that starts it.
+export const load_full_program = () => site.load("full").then(start => (name, unfinished) => {
+  site.started.set(`unfinished ${name}`, unfinished);
+  // The first program's listeners are on the old element.
+  const app = document.getElementById("app");
+  app.replaceWith(app.cloneNode());
+  start().catch(window.quorumBootFailed);
+});
+/** @param {string} name */
+export const take_unfinished = name => take(`unfinished ${name}`);
 
 const stage = () => document.querySelector(".scene, .by-hand .playfield");
 const exporter = () => quorumImport(`${site.programs}stage-export.js`);

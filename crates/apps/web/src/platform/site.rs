@@ -53,8 +53,10 @@ extern "C" {
         failed: &str,
         handle: &JsValue,
     ) -> Function;
-    /// Resolves once the page plays, and all parts of its program have arrived.
-    pub fn whole_program_is_loaded() -> Promise;
+    /// Resolves once the page can be used, so that a download no longer delays that.
+    pub fn page_has_settled() -> Promise;
+    pub fn load_full_program() -> Promise;
+    pub fn take_unfinished(name: &str) -> JsValue;
     pub fn has_stage() -> bool;
     /// Downloads the stage as a `png` or an `svg` file.
     pub fn save_stage(name: &str, format: &str) -> Promise;
@@ -98,6 +100,12 @@ pub fn shows_static_text() -> bool {
 /// # Errors
 /// If the file can't be fetched.
 pub async fn fetch_text(path: &str) -> Result<String, Text> {
+    let text = crate::platform::browser::utf8_text(&fetch_bytes(path).await?);
+    text.map_err(|why| Text::new("grades-unreadable").with("file", path).with("why", why))
+}
+
+/// The same for any file.
+pub async fn fetch_bytes(path: &str) -> Result<Vec<u8>, Text> {
     let failed = |_: JsValue| Text::new("fetch-failed").with("file", path);
     let response = JsFuture::from(fetch_file(path)).await.map_err(failed)?;
     let response: web_sys::Response = response.dyn_into().map_err(failed)?;
@@ -105,6 +113,5 @@ pub async fn fetch_text(path: &str) -> Result<String, Text> {
         return Err(Text::new("fetch-missing").with("file", path).with("status", u32::from(response.status())));
     }
     let bytes = JsFuture::from(response.array_buffer().map_err(failed)?).await.map_err(failed)?;
-    let text = crate::platform::browser::utf8_text(&js_sys::Uint8Array::new(&bytes).to_vec());
-    text.map_err(|why| Text::new("grades-unreadable").with("file", path).with("why", why))
+    Ok(js_sys::Uint8Array::new(&bytes).to_vec())
 }

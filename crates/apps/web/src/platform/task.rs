@@ -6,7 +6,7 @@ use futures_channel::oneshot;
 use quorum_kernel::Text;
 use yew::{Hook, HookContext, hook, use_effect_with, use_state};
 
-use super::on_demand::Task;
+pub type Task<T> = Pin<Box<dyn Future<Output = T>>>;
 
 /// Something that has to be loaded first.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,12 +2,26 @@
 
 use yew::{Callback, Html, Properties, component, html};
 
-use super::{Tool, assign::Assign, download_button};
+use super::{
+    Tool,
+    assign::Assign,
+    check::CheckDialog,
+    dialogs::{DIALOGS, Dialogs, Teaching},
+    download_button,
+};
 use crate::{
     files::{LessonFiles, LessonOrigin, load_draft},
     platform::{Layout, Query, Route, site::guide_href, use_task},
     widgets::{CopyField, FilePicker, Modal, embed_code, link_field, when_loaded},
 };
+
+/// Gives this program the instructors' dialogs.
+pub fn install() {
+    DIALOGS.get_or_init(|| Dialogs {
+        teach: |Teaching { lesson, step, on_tool, on_close }| html! { <TeachDialog {lesson} {step} {on_tool} {on_close} /> },
+        check: |bundle, on_close| html! { <CheckDialog {bundle} {on_close} /> },
+    });
+}
 
 #[derive(Properties, PartialEq)]
 pub struct TeachDialogProps {

@@ -7,12 +7,12 @@ pub mod editor;
 pub mod grades;
 pub mod history;
 pub mod levels;
-mod menu;
+pub mod menu;
 mod tools;
 
 pub use assign::{Assign, AssignmentFiles};
 pub use check::{check_steps, with_code};
-pub use dialogs::{check_dialog, teach_dialog};
+pub use dialogs::{check_dialog, teach_dialog, was_teach_asked_for};
 pub use menu::LessonLinks;
 pub use tools::Tools;
 use yew::{Html, html};

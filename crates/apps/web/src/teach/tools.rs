@@ -40,7 +40,7 @@ impl Tools {
     async fn send(&mut self, request: &str) -> Option<String> {
         let worker = match self.worker.take() {
             Some(worker) => worker,
-            None => self.answers.load(&engine::search_script(&self.protocol), read, |_| ()).await?,
+            None => self.answers.load(&engine::script(&self.protocol), read, |_| ()).await?,
         };
         worker.send(request);
         let answer = self.answers.next().await?;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_kernel::Text;
-use quorum_lesson::{SavedProgress, Step, StepTask, StepWork, Term, prose::Prose};
+use quorum_lesson::{SavedProgress, StepWork, Term, prose::Prose};
 use quorum_scene::{Command, LessonSource, LessonView, TaskView};
 use quorum_text::{ENGLISH, say};
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
@@ -11,7 +11,7 @@ use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo
 use crate::{
     files::{LessonFiles, Terms, Work, use_glossary},
     lesson::{confirm_lab_start_over, confirm_start_over, draft_banner, edition_banner, hand_in_dialog},
-    platform::{Layout, Loaded, engine::search_script, set_state, site, use_query, use_translation},
+    platform::{Layout, Loaded, set_state, use_query, use_translation},
     timed::{
         lesson::{ChallengeDialog, Workshop, use_work_tracking},
         progress::{use_resumed, use_saved_progress, use_saving},
@@ -53,7 +53,6 @@ pub fn TimedLesson(props: &TimedLessonProps) -> Html {
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.clone());
     crate::files::use_names(files, session.step_id());
     use_stored_attack(files, work, &session, lesson.as_ref());
-    use_stored_search(files);
     use_resumed(files, &saved.0, &session, lesson.is_some() && props.run.is_none());
     let counted = lesson.as_ref().filter(|_| !query.layout.is_for_show());
     let not_saved = use_saving(files, counted);
@@ -135,14 +134,6 @@ fn use_stored_attack(files: &LessonFiles, work: &Work, session: &Session, lesson
             session.ask(Command::RestoreAttack(run.to_string()));
         }
     });
-}
-
-/// Stores the search for offline use, if a later step needs it.
-#[yew::hook]
-fn use_stored_search(files: &LessonFiles) {
-    let searches = |step: &Step| matches!(step.ask, StepTask::Fix { .. } | StepTask::Search { .. });
-    let protocol = files.lesson.steps.iter().position(searches).map(|step| files.lesson.scenario_of(step).protocol);
-    use_effect_with(protocol, |protocol| protocol.iter().for_each(|it| site::store_program(&search_script(it))));
 }
 
 /// The lesson's text with glossary terms marked, and these terms. Nothing is marked until the glossary has loaded.

@@ -8,10 +8,10 @@ use yew::{Callback, Html, html};
 use super::details::Detail;
 use crate::{
     files::LessonFiles,
-    platform::on_demand::{Task, on_demand},
+    platform::Task,
     teach::{Tool, check_dialog, editor::CaptureDialog, teach_dialog},
     timed::run::{AppAction, Dialog, Pane, Session, Variant},
-    widgets::{RunsDialog, draw_icon, waiting::part},
+    widgets::{RunsDialog, Styled, draw_icon},
 };
 
 /// The open dialog.
@@ -37,25 +37,18 @@ pub fn dialog(
         }
         Dialog::Check => check_dialog(lesson?.bundle, on_close),
         Dialog::Capture => capture_dialog(session.scene()?.scenario.clone(), session.clone(), on_close),
-        Dialog::Runs => {
-            let code = on_demand!(sandbox, on_close: Callback<()> => html! { <RunsDialog {on_close} /> });
-            part("runs", code, Some(session.dispatching(AppAction::Open(None))))
-        }
+        Dialog::Runs => html! { <Styled key="runs" file="details.css"><RunsDialog {on_close} /></Styled> },
         // The lesson's page draws these.
         Dialog::HandIn | Dialog::Challenge => return None,
     })
 }
 
 fn capture_dialog(scenario: Arc<Scenario>, session: Session, on_close: Callback<()>) -> Html {
-    let close = on_close.clone();
-    let code = on_demand!(sandbox, scenario: Arc<Scenario>, session: Session, on_close: Callback<()> => {
-        let save = Callback::from(move |()| {
-            let session = session.clone();
-            Box::pin(async move { session.save().await }) as Task<_>
-        });
-        html! { <CaptureDialog {scenario} {save} {on_close} /> }
+    let save = Callback::from(move |()| {
+        let session = session.clone();
+        Box::pin(async move { session.save().await }) as Task<_>
     });
-    part("capture", code, Some(close))
+    html! { <Styled key="capture" file="details.css"><CaptureDialog {scenario} {save} {on_close} /></Styled> }
 }
 
 /// The bar at the bottom of a narrow screen, which switches between a lab's panes.

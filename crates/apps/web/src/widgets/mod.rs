@@ -16,9 +16,9 @@ mod sandbox;
 mod single_click;
 mod storage_risk;
 mod styled;
+mod switching;
 mod time_slider;
 mod toast;
-pub mod waiting;
 
 pub use chapter_link::ChapterLink;
 pub use code::draw_code;
@@ -36,5 +36,6 @@ pub use sandbox::{embedded_bar, run_tools, share_dialog, share_ways, tool};
 pub use single_click::{on_repeatable_click, on_single_click};
 pub use storage_risk::StorageRisk;
 pub use styled::Styled;
+pub use switching::{SwitchingDialog, SwitchingPage};
 pub use time_slider::time_slider;
 pub use toast::{departed, drop_veil, replaced_toast, success_toast, toast, toast_with};

@@ -3,6 +3,7 @@
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, TextMergeWithOffset};
 use quorum_kernel::NodeId;
+use serde::{Deserialize, Serialize};
 
 use super::fault::{ProseFault, ProseProblem};
 
@@ -13,7 +14,7 @@ const DEPTH_MAX: usize = 16;
 const NAME_MAX: usize = 60;
 
 /// A block of text.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Block {
     /// A paragraph.
     Paragraph(Vec<Inline>),
@@ -31,7 +32,7 @@ pub enum Block {
 }
 
 /// A piece of text in a block.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Inline {
     /// Plain text.
     Text(String),
@@ -64,7 +65,7 @@ pub enum Inline {
 }
 
 /// A mention of a node, a message kind or a term, and its line.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reference {
     /// The line, from 1.
     pub line: u32,
@@ -73,7 +74,7 @@ pub struct Reference {
 }
 
 /// What a [`Reference`] refers to.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Target {
     /// A node, `[[n3]]`.
     Node(NodeId),

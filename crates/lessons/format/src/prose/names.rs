@@ -1,5 +1,7 @@
 //! The list below `#### Names`: what the page calls a lesson's nodes, messages, values, stakes and buttons.
 
+use serde::{Deserialize, Serialize};
+
 use super::{fault::ProseFault, markup::Findings};
 
 /// The maximum number of names in one list.
@@ -10,7 +12,7 @@ const NAME_MAX: usize = 60;
 const NODE_NAME_MAX: usize = 8;
 
 /// IDs such as `c1`, each with its name in the language of the file.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Names(pub Vec<(String, String)>);
 
 impl Names {

@@ -99,6 +99,8 @@ pub trait Deployment: Copy + Eq + Ord + Hash + Debug + Send + Sync + 'static {
     const ID: &'static str;
     /// Its English text, in Fluent syntax.
     const ENGLISH: &'static str;
+    /// The text that both kinds of lock share, if it isn't in [`Self::ENGLISH`].
+    const SHARED_ENGLISH: &'static str = "";
     /// How many servers have to grant the lock.
     const SCHEME: Scheme;
     /// How many servers there can be, including the resource.
@@ -147,6 +149,7 @@ pub enum Majority {}
 impl Deployment for Majority {
     const ID: &'static str = "redlock";
     const ENGLISH: &'static str = include_str!("locales/redlock.en.ftl");
+    const SHARED_ENGLISH: &'static str = Single::ENGLISH;
     const SCHEME: Scheme = Scheme::Majority;
     const SERVERS: RangeInclusive<u8> = 2..=10;
     // "In our examples we set N=5, which is a reasonable value." The sixth server is the resource.

@@ -84,7 +84,7 @@ impl Host {
             solutions: Solutions::Included,
             audience: Audience::Developer { reload: &reload_html(&build) },
         };
-        let (files, _) = site.files()?;
+        let files = site.files()?;
         *self.files.write().unwrap_or_else(PoisonError::into_inner) = Some(files);
         self.progress.reload(build);
         read

@@ -3,6 +3,7 @@
 use super::files::Files;
 use crate::{project::Project, shell};
 use anyhow::{Context, Result};
+use base64::{Engine, prelude::BASE64_STANDARD};
 use serde_json::Value;
 
 /// The IDs of the project's lessons. Any other lesson is an instructor's own.
@@ -18,7 +19,7 @@ pub enum Solutions {
 }
 
 impl Solutions {
-    fn has(self, lesson: &str) -> bool {
+    pub fn has(self, lesson: &str) -> bool {
         self == Self::Included || self == Self::Public && PUBLIC.lines().any(|id| id == lesson)
     }
 }
@@ -79,9 +80,38 @@ pub fn remove_solutions(site: &mut Files, contents: &[Value], solutions: Solutio
     });
 }
 
+/// Adds each game's compiled files, made from the lesson that the site has: the whole one, or the copy for students.
+pub fn add_compiled_games(site: &mut Files, contents: &[Value], solutions: Solutions) -> Result<()> {
+    for page in contents {
+        let is_whole = solutions.has(page["lesson"].as_str().unwrap_or_default());
+        let files = page[if is_whole { "compiled" } else { "student_compiled" }].as_object();
+        for (path, content) in files.into_iter().flatten() {
+            site.add(path, BASE64_STANDARD.decode(content.as_str().unwrap_or_default())?);
+        }
+    }
+    Ok(())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_compiled_game_only_has_solutions_if_its_lesson_does() {
+        let page = |id: &str| {
+            let file = |content| serde_json::json!({ format!("lessons/{id}/en.bin"): BASE64_STANDARD.encode(content) });
+            serde_json::json!({ "lesson": id, "compiled": file("whole"), "student_compiled": file("copy") })
+        };
+        for (solutions, expected) in [
+            (Solutions::Included, ["whole", "whole"]),
+            (Solutions::Public, ["whole", "copy"]),
+            (Solutions::Removed, ["copy", "copy"]),
+        ] {
+            let mut site = Files::default();
+            add_compiled_games(&mut site, &[page("invent-raft"), page("mine")], solutions).expect("it's Base64");
+            assert_eq!(Vec::from_iter(site.0.values()), expected.map(str::as_bytes));
+        }
+    }
 
     #[test]
     fn only_the_copies_for_students_are_published() {

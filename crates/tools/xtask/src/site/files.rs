@@ -62,14 +62,14 @@ impl Files {
     }
 }
 
-/// The number of bytes that a host sends for a file, if it compresses well.
-pub fn gzipped_size(content: &[u8]) -> usize {
+/// The same content and level always give the same bytes. Level 0 only adds the header, and 9 is the best.
+pub fn gzip(content: &[u8], level: i32) -> Vec<u8> {
     // Adding 16 to the window's 15 bits asks for gzip's header, which is 12 bytes longer than the bound assumes.
-    let config = DeflateConfig { window_bits: 15 + 16, ..DeflateConfig::best_compression() };
+    let config = DeflateConfig { window_bits: 15 + 16, ..DeflateConfig::new(level) };
     let mut buffer = vec![0; compress_bound(content.len()) + 12];
     let (compressed, code) = compress_slice(&mut buffer, content, config);
     assert_eq!(code, ReturnCode::Ok, "the buffer has room for any content");
-    compressed.len()
+    compressed.to_vec()
 }
 
 /// The name under which a file or folder is published.

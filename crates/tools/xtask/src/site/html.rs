@@ -1,7 +1,7 @@
 //! Writes the site's HTML pages: `www/index.html`, filled with the text from `crates/apps/static-html`, and the chapters.
 
 use super::files::{Files, read_text};
-use super::{comments::without_comments, parts, programs::loader};
+use super::{class::Solutions, comments::without_comments, programs::loader};
 use crate::{csp, project::Project};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -11,10 +11,10 @@ use std::{collections::BTreeMap, path::Path};
 const TITLE: &str = "<title>Quorum Lab</title>";
 const APP: &str = "<div id=\"app\">";
 /// The place in a chapter or a first screen where the folder of programs goes.
-pub const PROGRAMS: &str = "app-PROGRAMS/";
+const PROGRAMS: &str = "app-PROGRAMS/";
 
 /// Asks for the font before the first screen is laid out. Its text moves if the font comes after the first paint.
-const LOAD_FONT: &str = "<script>document.fonts.load(\"1em Figtree\").catch(() => {});</script>\n";
+const LOAD_FONT: &str = "<script>document.fonts.load(\"1em Figtree\").catch(() => {});</script>";
 
 /// What `crates/apps/static-html` makes from the lessons.
 pub struct Contents {
@@ -55,10 +55,6 @@ impl Contents {
             Ok(Self { pages, chapters: serde_json::from_slice(&chapters.join().expect("it only runs a program")?)? })
         })
     }
-
-    pub fn first_lesson(&self) -> Result<&Value> {
-        self.pages.get(1).context("the site has no lesson")
-    }
 }
 
 /// What all pages have in common.
@@ -74,10 +70,13 @@ pub struct Template<'a> {
     pub www: &'a Path,
     /// More HTML for the end of each page's head.
     pub head: &'a str,
+    /// Whether pages start with a small program, and games with their first screen. Both would hide a developer's edits.
+    pub speeds_up_first_visits: bool,
+    pub solutions: Solutions,
 }
 
 /// The path of a page's file in the site.
-pub fn file(content: &Value) -> String {
+fn file(content: &Value) -> String {
     format!("{}index.html", content["path"].as_str().unwrap_or_default())
 }
 
@@ -142,20 +141,18 @@ impl Template<'_> {
         let text = |key: &str| content[key].as_str().unwrap_or_default();
         let root = format!("./{}", "../".repeat(text("path").matches('/').count()));
         let is_plain = content["is_plain"] == true;
-        let entry = self.entry(content, all);
+        let program = if self.speeds_up_first_visits { text("program") } else { "full" };
         let settings = json!({
             "root": root, "programs": self.programs, "pages": all.iter().map(|page| &page["path"]).collect::<Vec<_>>(),
             "path": content["path"], "lesson": content["lesson"], "engine": content["engine"], "files": content["files"],
-            "languages": self.languages, "hasSummaries": all[0]["generated"].is_object(), "entry": entry,
-            "isEngineSplit": parts::is_split(&format!("engine-{}", text("engine")), self.compiled),
+            "languages": self.languages, "hasSummaries": all[0]["generated"].is_object(), "program": program,
         });
         let script = |file: &str| self.code(&format!("built/{file}"));
         let start = if is_plain { script("guide.js")? } else { script("first-screen.js")? + &script("start.js")? };
         let start = start.replace("PAGE", &settings.to_string());
-        let head_start = if entry.is_empty() { String::new() } else { self.head_start(&root, entry) };
         let load = if is_plain { String::new() } else { without_comments(&loader(self.compiled)) };
         let head = format!(
-            "{head_start}{}\n<meta property=\"og:image\" content=\"{}\">\n<link rel=\"manifest\" href=\"{root}manifest.json\">\n\
+            "{}\n<meta property=\"og:image\" content=\"{}\">\n<link rel=\"manifest\" href=\"{root}manifest.json\">\n\
              <link rel=\"apple-touch-icon\" href=\"{root}icon.png\">\n{load}",
             text("head"),
             self.preview(text("lesson"), &root),
@@ -165,7 +162,7 @@ impl Template<'_> {
         } else {
             let screens = self.first_screens(text("lesson"));
             let font = if screens.is_empty() { "" } else { LOAD_FONT };
-            format!("{font}{screens}\n<div id=\"static\"><script>{start}</script>{}</div>{APP}", text("body"))
+            format!("\n{screens}{font}\n<div id=\"static\"><script>{start}</script>{}</div>{APP}", text("body"))
         };
         let styles = if is_plain { self.code("styles/guide.css")? } else { String::new() };
         let frame = change_first(frame, "style", |shared| shared.to_owned() + &styles)?;
@@ -174,32 +171,11 @@ impl Template<'_> {
         Ok(frame.replacen(APP, &body, 1).replacen(TITLE, &head, 1))
     }
 
-    /// The part of the programs that a page starts with, apart from their cores. Empty if it waits for all parts.
-    fn entry(&self, content: &Value, all: &[Value]) -> &'static str {
-        let engine = content["engine"].as_str().unwrap_or_default();
-        if !parts::is_split(parts::PAGE, self.compiled) || !parts::starts_on_parts(engine) {
-            return "";
-        }
-        match all.iter().position(|page| page["path"] == content["path"]) {
-            Some(0) => "home",
-            // The cores have everything that the first lesson starts with.
-            Some(1) => "bg",
-            _ if engine.starts_with("board-") => "home",
-            _ => "lesson",
-        }
-    }
-
-    /// The line with a lesson's first screens. It's empty unless the build has recorded them.
+    /// The line with a game's first screens, if it has some. They show the whole lesson, so a copy for students has none.
     fn first_screens(&self, lesson: &str) -> String {
-        let file = self.compiled.join(parts::FIRST_SCREENS).join(format!("{lesson}.html"));
-        read_text(&file).unwrap_or_default().replace(PROGRAMS, self.programs)
-    }
-
-    /// The network would be idle while the browser lays out the text, so this script already asks for one part of the program.
-    fn head_start(&self, root: &str, part: &str) -> String {
-        let file = format!("{}_{part}.wasm", parts::PAGE);
-        let download = format!("fetch(\"{root}{}{file}\").catch(() => {{}})", self.programs);
-        format!("<script>window.quorumHeadStart = {{ {part}: {download} }};</script>\n")
+        let file = self.www.join(format!("built/first-screens/{lesson}.html"));
+        let screens = read_text(&file).ok().filter(|_| self.speeds_up_first_visits && self.solutions.has(lesson));
+        screens.unwrap_or_default().trim_end().replace(PROGRAMS, self.programs)
     }
 
     /// The URL of the picture for link previews: the lesson's own, or else the start page's.

@@ -4,8 +4,7 @@ use super::class::{self, Solutions};
 use super::comments::without_comments;
 use super::files::{Files, read_text};
 use super::html::{Contents, Template};
-use super::parts;
-use super::programs::{Binary, ON_DEMAND};
+use super::programs::Binary;
 use super::sources::add_sources;
 use anyhow::{Context, Result};
 use std::path::Path;
@@ -61,8 +60,7 @@ pub struct Site<'a> {
 }
 
 impl Site<'_> {
-    /// Returns the site's files, and the name of its folder of programs.
-    pub fn files(&self) -> Result<(Files, String)> {
+    pub fn files(&self) -> Result<Files> {
         let (mut site, mut code) = (self.root_files()?, self.code()?);
         let folder = match self.audience {
             // A page and its workers have to be the same version. With the hash in the name, they can also be cached forever.
@@ -84,7 +82,7 @@ impl Site<'_> {
             // The page prefers this to its built-in text, so an edit needs no compiler.
             Audience::Developer { .. } => site.add("locales/en.ftl", quorum_families::english(self.root)?),
         }
-        Ok((site, folder))
+        Ok(site)
     }
 
     fn root_files(&self) -> Result<Files> {
@@ -94,6 +92,9 @@ impl Site<'_> {
         class::remove_solutions(&mut site, &self.contents.pages, self.solutions);
         for (path, content) in self.contents.pages.iter().filter_map(|page| page["generated"].as_object()).flatten() {
             site.add(path, content.as_str().unwrap_or_default());
+        }
+        if matches!(self.audience, Audience::Visitors) {
+            class::add_compiled_games(&mut site, &self.contents.pages, self.solutions)?;
         }
         // The chapters' pages replace their sources, which every offline copy would otherwise store.
         site.0.retain(|path, _| !path.starts_with("lessons/chapters/"));
@@ -106,14 +107,9 @@ impl Site<'_> {
         WITH_PROGRAMS.iter().try_for_each(|file| code.copy(&self.root.join(file)))?;
         code.add("engine.js", self.worker_script("www/engine.js")?);
         for program in self.programs {
-            let parts = parts::files(&program.name).into_iter().filter(|file| self.compiled.join(file).is_file());
-            program.files().into_iter().chain(parts).try_for_each(|file| code.copy(&self.compiled.join(file)))?;
+            program.files().into_iter().try_for_each(|file| code.copy(&self.compiled.join(file)))?;
         }
         code.copy(&self.compiled.join("snippets"))?;
-        // Only an optimized site has it.
-        if self.compiled.join(ON_DEMAND).is_dir() {
-            code.copy(&self.compiled.join(ON_DEMAND))?;
-        }
         for (_, content) in code.0.iter_mut().filter(|(path, _)| path.ends_with(".js") || path.ends_with(".css")) {
             *content = without_comments(str::from_utf8(content)?).into();
         }
@@ -127,7 +123,7 @@ impl Site<'_> {
             }
         }
         add_sources(&mut code, self.root)?;
-        // A change to what the pages contain is a new version too, and decides which code a first visit runs.
+        // A change to what the pages contain is a new version too.
         let mut inlined = Files::default();
         inlined.copy(&self.root.join("www/styles"))?;
         for file in ["index.html", "import.js", "built/start.js", "built/first-screen.js", "built/guide.js"] {
@@ -148,8 +144,13 @@ impl Site<'_> {
             Audience::Developer { reload } => format!("<script>{}</script>{reload}", include_str!("development.js")),
         };
         let (www, languages) = (&self.root.join("www"), &site.translations());
-        let Self { public_url, compiled, contents, .. } = *self;
-        site.0.extend(Template { public_url, programs, languages, compiled, www, head: &head }.fill_all(contents)?.0);
+        let Self { public_url, compiled, contents, solutions, .. } = *self;
+        let speeds_up_first_visits = matches!(self.audience, Audience::Visitors);
+        site.0.extend(
+            Template { public_url, programs, languages, compiled, www, head: &head, speeds_up_first_visits, solutions }
+                .fill_all(contents)?
+                .0,
+        );
         Ok(())
     }
 }

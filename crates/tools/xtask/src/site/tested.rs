@@ -1,6 +1,6 @@
 //! `cargo xtask build --from`: the site for another address or for a class, with the programs of a site that was tested.
 
-use super::{Binary, Builder, Files, Solutions, html::PROGRAMS, parts::FIRST_SCREENS};
+use super::{Binary, Builder, Files, Solutions};
 use crate::project::Project;
 use anyhow::{Context, Result, ensure};
 use quorum_offline::{FIRST_SCREENS_LINE, PREVIEW_LINE, RELEASE_FILE, RELEASE_LINE, SERVICE_WORKER};
@@ -19,9 +19,8 @@ pub fn build_from(project: &Project, from: &Path, public_url: &str, dist: &Path,
     // It's missing the first time.
     let _removed = fs::remove_dir_all(&compiled);
     programs(&tested).write(&compiled)?;
-    first_screens(&tested).write(&compiled)?;
-    let builder = Builder::new(project, Binary::all(project), public_url, solutions, |_, _| Ok(compiled))?;
-    let (site, _) = builder.assemble().with_context(|| format!("cannot use the programs of {}", from.display()))?;
+    let builder = Builder::new(project, Binary::all(project)?, public_url, solutions, |_, _| Ok(compiled))?;
+    let site = builder.assemble().with_context(|| format!("cannot use the programs of {}", from.display()))?;
     let untested = differences(&site, &tested, &builder.solutions);
     ensure!(
         untested.is_empty(),
@@ -44,24 +43,15 @@ fn programs(site: &Files) -> Files {
     Files(inside.collect())
 }
 
-/// The first screens in a site's pages, as the build has recorded them.
-fn first_screens(site: &Files) -> Files {
-    let folder = site.0.keys().find_map(|path| path.split_inclusive('/').next().filter(|it| it.starts_with("app-")));
-    let screens = site.0.iter().filter_map(|(path, content)| {
-        let lesson = path.strip_prefix("lessons/")?.strip_suffix("/index.html")?;
-        let line = str::from_utf8(content).ok()?.lines().find(|line| line.starts_with(FIRST_SCREENS_LINE))?;
-        Some((format!("{FIRST_SCREENS}/{lesson}.html"), line.replace(folder?, PROGRAMS).into_bytes()))
-    });
-    Files(screens.collect())
-}
-
 /// The files that are new, changed or missing, unless the address or the missing solutions explain it.
 fn differences<'a>(site: &'a Files, tested: &'a Files, solutions: &Solutions) -> Vec<&'a str> {
     let is_class = *solutions != Solutions::Included;
     // Without the solutions, the site is another release.
-    let changing_lines: &[&str] = if is_class { &[PREVIEW_LINE, RELEASE_LINE] } else { &[PREVIEW_LINE] };
+    let changing_lines: &[&str] =
+        if is_class { &[PREVIEW_LINE, RELEASE_LINE, FIRST_SCREENS_LINE] } else { &[PREVIEW_LINE] };
     let is_same = |path: &str, new: &[u8], old: &[u8]| {
-        let is_lesson = path.ends_with("/lesson.json") || path.starts_with("lessons/editions/");
+        let is_lesson =
+            path.ends_with("/lesson.json") || path.ends_with(".bin") || path.starts_with("lessons/editions/");
         let is_rewritten = is_class && (is_lesson || [SERVICE_WORKER, RELEASE_FILE].contains(&path));
         is_rewritten
             || new == old
@@ -75,7 +65,8 @@ fn differences<'a>(site: &'a Files, tested: &'a Files, solutions: &Solutions) ->
 
 /// The lines of a page that start with none of these texts.
 fn without<'a>(starts: &'a [&str], page: &'a [u8]) -> impl Iterator<Item = &'a [u8]> {
-    page.split(|byte| *byte == b'\n').filter(|line| !starts.iter().any(|start| line.starts_with(start.as_bytes())))
+    page.split(|byte| *byte == b'\n')
+        .filter(|line| !line.is_empty() && !starts.iter().any(|start| line.starts_with(start.as_bytes())))
 }
 
 #[cfg(test)]
@@ -106,14 +97,6 @@ mod tests {
     #[test]
     fn the_programs_are_taken_from_their_folder() {
         assert_eq!(programs(&files(&TESTED)).0, files(&[("snippets/a.js", "script"), ("web_bg.wasm", "program")]).0);
-    }
-
-    #[test]
-    fn the_first_screens_are_taken_from_the_pages() {
-        let mut tested = files(&TESTED);
-        tested.add("lessons/a/index.html", "<body>\n<template data-first-screen=all><link href=app-1/a.css>\n<div>");
-        let expected = [("first-screens/a.html", "<template data-first-screen=all><link href=app-PROGRAMS/a.css>")];
-        assert_eq!(first_screens(&tested).0, files(&expected).0);
     }
 
     #[test]

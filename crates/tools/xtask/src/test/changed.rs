@@ -54,7 +54,7 @@ fn run(project: &Project, selection: &Selection, report: &Report) {
             run_if(selection.has_lab_libraries, "Go, Python and Rust", &|| languages::lint(project));
             run_if(selection.needs_site(), "quick build", &|| {
                 tools::for_site_tests(project)?;
-                stages::quick_build(project, Binary::all(project))
+                stages::quick_build(project, Binary::all(project)?)
             });
         });
         run_if(!selection.edited.is_empty(), "format", &|| lints::format(project, "--all"));

@@ -15,7 +15,7 @@ fn test_names() -> impl Iterator<Item = &'static str> {
 }
 
 pub fn build(project: &Project) -> Result<()> {
-    let mut programs = Binary::all(project);
+    let mut programs = Binary::all(project)?;
     programs.retain(|program| program.is_page() || PROGRAMS.contains(&program.name.as_str()));
     stages::quick_build(project, programs)
 }

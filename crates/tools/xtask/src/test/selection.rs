@@ -61,7 +61,7 @@ const RULES: [Rule; 14] = [
     Rule { paths: &["*.rs", "*Cargo.toml", "*.html", "*.css", "*.md"], native: &[TIDY], browser: &[] },
     Rule { paths: &["crates/apps/web/"], native: &[(ENGINE, "catalog::")], browser: &[] },
     Rule {
-        paths: &["www/workshop/", "crates/labs/javascript/src/", "crates/apps/engines/node/"],
+        paths: &["www/workshop/", "crates/labs/javascript/src/", "crates/apps/workers/labs/"],
         native: &[],
         browser: &["labs::"],
     },
@@ -78,7 +78,7 @@ const RULES: [Rule; 14] = [
             "crates/apps/static-html/",
         ],
         native: &[],
-        browser: &["first_screen::", "offline::", "on_demand::", "pages::", "retries::", "servers::"],
+        browser: &["first_screen::", "offline::", "switching::", "pages::", "retries::", "servers::"],
     },
     Rule {
         paths: &["tests/class/", "tests/histories/"],
@@ -87,7 +87,8 @@ const RULES: [Rule; 14] = [
             (CLI, "jepsen::"),
             (CLI, "linearizable::"),
             (CLI, "consistency::"),
-            ("--test=files", ""),
+            ("--test=history-import", ""),
+            ("--test=rosters", ""),
         ],
         browser: &[],
     },
@@ -194,7 +195,7 @@ impl Selection {
         if ["quorum-web", "quorum-timed-worker", "quorum-e2e"].iter().any(|name| users.contains(*name)) {
             self.lessons.insert(FIRST_LESSON.to_owned());
         }
-        let family = owner.name.trim_start_matches("quorum-").trim_start_matches("engine-");
+        let family = owner.name.trim_start_matches("quorum-");
         self.lessons.extend(first_lesson_of(project, family));
         self.packages.extend(users);
     }

@@ -48,7 +48,7 @@ pub fn optimized_site(project: &Project) -> PathBuf {
 pub fn optimized_build(project: &Project) -> Result<()> {
     tools::wasm_opt(project)?;
     let _missing = std::fs::remove_dir_all(optimized_site(project));
-    site::build_and_check(project, PUBLIC_URL, &optimized_site(project))
+    site::build(project, PUBLIC_URL, &optimized_site(project), Solutions::Included)
 }
 
 /// The command that runs the browser tests on a built site. More arguments go to the test program.

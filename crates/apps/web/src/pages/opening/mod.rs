@@ -3,12 +3,13 @@
 
 mod file_content;
 mod keys;
-mod open;
+pub mod open;
 mod roster;
 mod state;
 
 use std::rc::Rc;
 
+use js_sys::Promise;
 use quorum_kernel::Text;
 use quorum_scene::RECORDING_BYTES_MAX;
 use wasm_bindgen::{JsCast, JsValue};
@@ -18,21 +19,23 @@ use yew::{
 };
 
 pub use self::state::Outcome;
-use self::{
-    open::open_files,
-    state::{LATEST, Opening, keep_class, latest},
-};
+use self::state::{LATEST, Opening, keep_class, latest};
 use crate::{
     files::OpenedFiles,
     platform::{
-        Route,
-        browser::{GivenFile, has_files, read_files},
+        Route, Task,
+        browser::{GivenFile, given_files, has_files, read_files},
         intercept,
-        on_demand::{Task, on_demand},
+        switching::{switch_to_full, take_unfinished},
         use_listeners,
     },
     widgets::OpenFiles,
 };
+
+/// The name under which a small program leaves the files that it was given to the full one.
+const UNFINISHED: &str = "files";
+
+pub type FileOpener = fn(Opening, Vec<GivenFile>) -> Task<()>;
 
 /// The files that were opened, and a way to open more.
 pub struct Files {
@@ -46,9 +49,10 @@ pub struct Files {
     pub clear_hand_ins: Callback<()>,
 }
 
-/// Opens files that are dropped on the page or picked. `route` is the current address.
+/// Opens files that are dropped on the page or picked. `route` is the current address. Without `open_files`, the
+/// full program takes over, and opens them.
 #[hook]
-pub fn use_files(route: &Route) -> Files {
+pub fn use_files(route: &Route, open_files: Option<FileOpener>) -> Files {
     let opened = use_state(latest);
     let outcome = use_state_eq(|| None::<Outcome>);
     let dragging = use_state_eq(|| false);
@@ -61,24 +65,27 @@ pub fn use_files(route: &Route) -> Files {
             };
             let is_grading = matches!(*current.borrow(), Route::Grades(_));
             let opening = Opening { opened: opened.clone(), outcome: outcome.clone(), is_grading };
-            let code = on_demand!(extras -> Task<()>, opening: Opening, files: Vec<GivenFile> => {
-                Box::pin(open_files(opening, files))
-            });
-            let outcome = outcome.clone();
+            if let Some(open) = open_files {
+                spawn_local(open(opening, files));
+            }
+        })
+    };
+    let on_read = {
+        let (on_files, outcome) = (on_files.clone(), outcome.setter());
+        Callback::from(move |read: Promise| {
+            let (on_files, outcome) = (on_files.clone(), outcome.clone());
             spawn_local(async move {
-                match (code.download)().await.map(|()| (code.run)()) {
-                    Ok(Some(opening)) => opening.await,
-                    Ok(None) => {}
-                    Err(why) => outcome.set(Some(Outcome::Refused(why, None))),
+                if open_files.is_some() {
+                    on_files.emit(given_files(read, RECORDING_BYTES_MAX).await);
+                } else {
+                    outcome.set(Some(Outcome::Refused(switch_to_full(UNFINISHED, read.into()).await, None)));
                 }
             });
         })
     };
-    let picked = on_files.clone();
-    let open = use_callback((), move |source: JsValue, ()| {
-        let (read, on_files) = (read_files(&source, RECORDING_BYTES_MAX), picked.clone());
-        spawn_local(async move { on_files.emit(read.await) });
-    });
+    let picked = on_read.clone();
+    let open = use_callback((), move |source: JsValue, ()| picked.emit(read_files(&source, RECORDING_BYTES_MAX)));
+    use_effect_with((), move |()| take_unfinished(UNFINISHED).into_iter().for_each(|read| on_read.emit(read.into())));
     let (cleared, closed) = (opened.setter(), opened.setter());
     let clear_hand_ins = Callback::from(move |()| {
         LATEST.set(OpenedFiles { hand_ins: Rc::default(), roster: None, ..latest() });

@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     files::{LessonFiles, delete_draft, draft_ids, load_draft, save_draft},
-    platform::{Query, Route, browser::save_text, on_demand::Task, site, use_task, use_translation},
+    platform::{Query, Route, Task, browser::save_text, site, use_task, use_translation},
     teach::{Tools, download_button, with_code},
     widgets::{CopyField, Modal, StorageRisk, alert, draw_icon, when_loaded},
 };

@@ -19,7 +19,7 @@ use yew::{UseForceUpdateHandle, hook, use_force_update, use_mut_ref};
 use super::{draft::Draft, markdown::Spot, words::suggestions};
 use crate::{
     files::{load_draft, save_draft},
-    platform::{fetch_text, on_demand::Task, use_listeners},
+    platform::{Task, fetch_text, use_listeners},
     teach::Tools,
 };
 

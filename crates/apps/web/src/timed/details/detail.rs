@@ -1,4 +1,4 @@
-//! The experts' panes, views and dialogs. Their code is downloaded when one of them is opened.
+//! The experts' panes, views and dialogs.
 
 use quorum_scene::Scenario;
 use yew::{Callback, Html, html};
@@ -10,7 +10,6 @@ use super::{
 };
 use crate::{
     files::LessonFiles,
-    platform::on_demand::on_demand,
     timed::{
         details::views::Axis,
         run::{AppAction, Session, Variant, picture_of},
@@ -18,7 +17,7 @@ use crate::{
         setup::SetupPanel,
         widgets::{help_dialog, keys_dialog},
     },
-    widgets::waiting::part,
+    widgets::Styled,
 };
 
 /// A pane of the drawer, a view on the stage, or a dialog.
@@ -38,37 +37,35 @@ pub enum Detail {
 
 impl Detail {
     pub fn draw(self, session: &Session) -> Html {
-        let is_dialog = matches!(self, Self::Search { .. } | Self::Sharing(_) | Self::Keys { .. } | Self::Help);
-        let on_close = is_dialog.then(|| session.dispatching(AppAction::Open(None)));
-        let (detail, session) = (self, session.clone());
-        let code = on_demand!(details, detail: Detail, session: Session => {
-            let on_close = session.dispatching(AppAction::Open(None));
-            match (detail, session.scene()) {
-                (Detail::Sharing(lesson), _) => html! { <Share {session} {lesson} {on_close} /> },
-                (Detail::Keys { is_lecture }, _) => keys_dialog(is_lecture, &on_close),
-                (Detail::Help, _) => help_dialog(&on_close),
-                (_, None) => Html::default(),
-                (Detail::Rules, Some(scene)) => deferred(&session, &scene, rules_pane),
-                (Detail::State, Some(scene)) => {
-                    html! { <>{ deferred(&session, &scene, state_pane) }{ deferred(&session, &scene, events_pane) }</> }
-                }
-                (Detail::Moves, Some(scene)) => html! { if scene.actions.is_some() { <Actions {session} {scene} /> } },
-                (Detail::Timeline { axis, lists_picture, has_transport }, Some(scene)) => {
-                    timeline_pane(&session, &scene, &axis, lists_picture, has_transport)
-                }
-                (Detail::Setup { on_open, on_variant }, Some(scene)) => {
-                    html! { <SetupPanel scenario={(*scene.scenario).clone()} {on_open} {on_variant} /> }
-                }
-                (Detail::View(axis), Some(scene)) => {
-                    // The stage draws a picture itself.
-                    let view = scene.view.as_ref().filter(|_| picture_of(&scene).is_none());
-                    view.map(|view| open_view(&session, &scene, view, &axis)).unwrap_or_default()
-                }
-                (Detail::Search { variant, has_goal }, Some(scene)) => {
-                    html! { <SearchDialog {session} {scene} {variant} {has_goal} {on_close} /> }
-                }
+        html! { <Styled key="details" file="details.css">{ self.content(session.clone()) }</Styled> }
+    }
+
+    fn content(self, session: Session) -> Html {
+        let on_close = session.dispatching(AppAction::Open(None));
+        match (self, session.scene()) {
+            (Detail::Sharing(lesson), _) => html! { <Share {session} {lesson} {on_close} /> },
+            (Detail::Keys { is_lecture }, _) => keys_dialog(is_lecture, &on_close),
+            (Detail::Help, _) => help_dialog(&on_close),
+            (_, None) => Html::default(),
+            (Detail::Rules, Some(scene)) => deferred(&session, &scene, rules_pane),
+            (Detail::State, Some(scene)) => {
+                html! { <>{ deferred(&session, &scene, state_pane) }{ deferred(&session, &scene, events_pane) }</> }
             }
-        });
-        part("details", code, on_close)
+            (Detail::Moves, Some(scene)) => html! { if scene.actions.is_some() { <Actions {session} {scene} /> } },
+            (Detail::Timeline { axis, lists_picture, has_transport }, Some(scene)) => {
+                timeline_pane(&session, &scene, &axis, lists_picture, has_transport)
+            }
+            (Detail::Setup { on_open, on_variant }, Some(scene)) => {
+                html! { <SetupPanel scenario={(*scene.scenario).clone()} {on_open} {on_variant} /> }
+            }
+            (Detail::View(axis), Some(scene)) => {
+                // The stage draws a picture itself.
+                let view = scene.view.as_ref().filter(|_| picture_of(&scene).is_none());
+                view.map(|view| open_view(&session, &scene, view, &axis)).unwrap_or_default()
+            }
+            (Detail::Search { variant, has_goal }, Some(scene)) => {
+                html! { <SearchDialog {session} {scene} {variant} {has_goal} {on_close} /> }
+            }
+        }
     }
 }

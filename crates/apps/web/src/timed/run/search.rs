@@ -128,7 +128,7 @@ impl SearchHandle {
         self.notes.borrow_mut().has_goal = job.goal().is_some();
         let dispatch = self.state.dispatcher();
         dispatch.dispatch(SearchAction::Begin(job.clone()));
-        let script = engine::search_script(&job.start.scenario.protocol);
+        let script = engine::script(&job.start.scenario.protocol);
         let fail = move || dispatch.dispatch(SearchAction::Reply(SearchReply::Refused(Text::new("search-no-worker"))));
         let failing = fail.clone();
         let worker = Worker::load(&script, read, reply_handler(self, job), move |_| failing());

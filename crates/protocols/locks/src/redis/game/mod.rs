@@ -17,6 +17,7 @@ use super::{
 use table::{KEY, LIKE};
 
 impl<K: Deployment> Playable for Lock<K> {
+    const SHARED_ENGLISH: &'static str = K::SHARED_ENGLISH;
     const LETTERS: &'static [&'static str] =
         &["look", "set", "answer", "expire", "renew", "renewed", "delete", "copy", "read", "value", "write", "written"];
     const NEEDED_RULES: NeededRules = match K::SCHEME {

@@ -1,5 +1,0 @@
-//! The program that searches, checks lessons and grades for this family in the page.
-
-fn main() {
-    quorum_timed_worker::search::serve::<quorum_orchestrator::Family>(quorum_orchestrator::Family::searcher().into());
-}

@@ -1,5 +1,0 @@
-//! The program that searches, checks lessons and grades for this family in the page.
-
-fn main() {
-    quorum_timed_worker::search::serve::<quorum_sharded::Family>(quorum_sharded::Family::searcher().into());
-}

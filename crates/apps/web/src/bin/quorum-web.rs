@@ -1,5 +1,0 @@
-//! The page's program.
-
-fn main() {
-    quorum_web::start();
-}
