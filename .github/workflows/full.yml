@@ -34,13 +34,13 @@ jobs:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       # Git and Firefox refuse to work in folders that belong to another user.
       - run: chown root "$HOME" && git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: rustup default 1.100.1
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: Swatinem/rust-cache@v2
@@ -54,7 +54,7 @@ jobs:
       - if: matrix.options == '--full'
         run: cargo xtask build --from target/site
       - if: matrix.options == '--full'
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: site
           path: dist

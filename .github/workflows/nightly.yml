@@ -21,7 +21,7 @@ jobs:
       protocols: ${{ steps.list.outputs.protocols }}
       solutions: ${{ steps.list.outputs.solutions }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: rustup default 1.100.1
       - uses: Swatinem/rust-cache@v2
       - run: cargo build --release --locked --package quorum-cli
@@ -31,7 +31,7 @@ jobs:
           protocols=$(target/release/quorum protocols --json | jq --compact-output 'map(.id)')
           solutions=$(cargo xtask lab-solutions | jq --compact-output 'map({lesson: .[0], step: .[1], file: .[2]})')
           printf 'protocols=%s\nsolutions=%s\n' "$protocols" "$solutions" >> "$GITHUB_OUTPUT"
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: quorum
           path: target/release/quorum
@@ -46,12 +46,12 @@ jobs:
         protocol: ${{ fromJson(needs.build.outputs.protocols) }}
         from: [0, 250000, 500000, 750000]
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: quorum
       - run: chmod +x quorum && ./quorum sweep ${{ matrix.protocol }} --from ${{ matrix.from }} --seeds 250000
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: violation-${{ matrix.protocol }}-${{ matrix.from }}
           path: violation.json
@@ -67,8 +67,8 @@ jobs:
         solution: ${{ fromJson(needs.build.outputs.solutions) }}
         from: [0, 50000]
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v7
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: quorum
       - run: chmod +x quorum && ./quorum node attack "$FILE" --lesson "$LESSON" --step "$STEP" --from ${{ matrix.from }} --seeds 50000
@@ -77,7 +77,7 @@ jobs:
           LESSON: ${{ matrix.solution.lesson }}
           STEP: ${{ matrix.solution.step }}
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: violation-${{ matrix.solution.step }}-${{ strategy.job-index }}
           path: violation.json
