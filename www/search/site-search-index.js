@@ -1,5 +1,8 @@
 // @ts-check
 // Ranks pages for a question, and picks each one's passage.
+//
+// The score is BM25 over a page's fields. A page gains if it has all rare words, and again if they share a passage.
+// `tests/e2e/browser/finding.rs` counts how often a right page is among the first three, for model-labelled questions.
 import { MiniSearch } from "./site-search-library.js";
 import { isChinese, stemsOf, synonymsOf, wordsOf } from "./site-search-words.js";
 

@@ -1,5 +1,9 @@
 // @ts-check
 // Saves a part of the page as an SVG, a PNG or a GIF. All three start from the same vector drawing.
+//
+// The SVG has limits. CSS gradients are HTML in a `foreignObject`, so some programs show the background color instead.
+// PowerPoint ignores the embedded font and `textLength`, so labels can overflow, and the page recommends the PNG for slides.
+// Blurred shadows and sliders become plain shapes. Masks on content, list markers and other fields' contents are left out.
 
 import { draw } from "./stage-export-drawing.js";
 import { Frames } from "./stage-export-gif.js";

@@ -138,7 +138,7 @@ fn each_layer_only_builds_on_those_before_it() {
 #[test]
 fn the_architecture_lists_every_family_with_its_protocols() {
     let root = root();
-    let map = std::fs::read_to_string(root.join("docs/architecture/protocols.md")).expect("the map can be read");
+    let map = std::fs::read_to_string(root.join("docs/architecture/engine.md")).expect("the map can be read");
     let is_listed = |family: &str| {
         let table = std::fs::read_to_string(root.join(format!("crates/protocols/{family}/determinism.txt")));
         let table = table.expect("every family has digests");
@@ -149,7 +149,7 @@ fn the_architecture_lists_every_family_with_its_protocols() {
     let missing = quorum_families::ids().filter(|family| !is_listed(family)).map(str::to_owned);
     assert_none(
         missing.collect(),
-        "add these families and their protocols to the table in docs/architecture/protocols.md",
+        "add these families and their protocols to the table in docs/architecture/engine.md",
     );
 }
 

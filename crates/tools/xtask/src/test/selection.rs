@@ -92,7 +92,11 @@ const RULES: [Rule; 14] = [
         ],
         browser: &[],
     },
-    Rule { paths: &["docs/add-a-protocol.md", "docs/crates.md"], native: &[("--test=raft", "")], browser: &[] },
+    Rule {
+        paths: &["docs/add-a-protocol.md", "docs/add-a-board.md", "docs/crates.md"],
+        native: &[("--test=raft", "")],
+        browser: &[],
+    },
     Rule { paths: &["docs/two-phase-commit-crashes.md"], native: &[("--test=commitment", "crashes::")], browser: &[] },
 ];
 
