@@ -18,7 +18,7 @@ permissions:
 
 jobs:
   build:
-    # This image has Chrome and clang, for first screens and the labs.
+    # This image has clang, for the labs.
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -28,8 +28,6 @@ jobs:
         with:
           node-version: 26
       - uses: Swatinem/rust-cache@v2
-      # Without a Chinese font, the first screens would be laid out for boxes.
-      - run: sudo apt-get update && sudo apt-get -o DPkg::Lock::Timeout=600 install --yes fonts-liberation fonts-droid-fallback
       - run: |
           host="${GITHUB_REPOSITORY_OWNER,,}.github.io"
           folder="${GITHUB_REPOSITORY#*/}/"

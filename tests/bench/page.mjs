@@ -12,7 +12,7 @@ const { default: lighthouse } = await import(pathToFileURL(entry));
 const puppeteer = createRequire(entry)("puppeteer-core");
 
 const RUNS = 5, TRACE_SECONDS = 8;
-const TYPES = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".wasm": "application/wasm", ".svg": "image/svg+xml" };
+const TYPES = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".svg": "image/svg+xml" };
 // Compressing takes seconds, so it's done before anything is timed.
 const compressed = new Map(readdirSync(dist, { recursive: true, encoding: "utf8" })
   .map(path => join(dist, path))
@@ -54,13 +54,8 @@ async function send(response, content) {
   response.end();
 }
 
-// The kilobytes that a page has needed so far. One that starts on some parts of its programs downloads the others in the
-// background, and a browser test checks that it plays without them.
-async function neededKilobytes(page) {
-  const entry = await page.evaluate(() => window.quorumSite?.entry);
-  const isNeeded = ({ file }) => !entry || !/_(home|lesson|rest)\.wasm$/.test(file) || file.endsWith(`_${entry}.wasm`);
-  return sent.filter(isNeeded).reduce((sum, { bytes }) => sum + bytes, 0) / 1000;
-}
+// The kilobytes that a page has needed so far.
+const neededKilobytes = () => sent.reduce((sum, { bytes }) => sum + bytes, 0) / 1000;
 
 async function inBrowser(measure, languages = "en-US,en") {
   const args = ["--disable-gpu", `--accept-lang=${languages}`, ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])];
@@ -110,7 +105,7 @@ async function onSlowPhone(page, measure) {
 
 const playFirstVisit = (page, path) => onSlowPhone(page, async () => {
   await page.goto(site + path, { waitUntil: "domcontentloaded" });
-  const [ms, kilobytes] = [await page.evaluate(lesson => window.untilMoving(lesson), path), await neededKilobytes(page)];
+  const [ms, kilobytes] = [await page.evaluate(lesson => window.untilMoving(lesson), path), neededKilobytes()];
   // A lesson's first screen, or else its text, is in the page before anything is painted.
   return [ms, kilobytes, await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0].startTime)];
 });
@@ -152,7 +147,7 @@ async function downloads() {
     sent = [];
     await page.goto(site + path, { waitUntil: "domcontentloaded" });
     await page.waitForSelector(css);
-    return (await neededKilobytes(page)).toFixed(0);
+    return neededKilobytes().toFixed(0);
   };
   const live = "body:not(:has(#static)) :is([data-main], [data-move])";
   console.log("\nKB that a first visit has requested once the page can be used");

@@ -192,7 +192,7 @@ fn a_labs_published_solution_earns_nothing_and_each_assignment_has_its_own_table
 }
 
 #[browser_test(LAPTOP.still())]
-#[ignore = "it starts every family's search program"]
+#[ignore = "it starts every family's engine"]
 fn a_game_on_each_board_can_be_assigned(page: &Page) {
     let curriculum = quorum_lesson::Curriculum::parse(&page.site_file("lessons/index.json")).expect("an index");
     let games = Vec::from_iter(curriculum.lessons().map(crate::walk::lesson).filter(|it| it.is_game()));

@@ -1,4 +1,4 @@
-//! Each family of protocols has its own programs. The page only loads the ones that a task needs.
+//! Each family of protocols has its own program. The page only loads the ones that a task needs.
 
 use quorum_e2e::{LAPTOP, Page, browser_test, site_file, visit};
 use quorum_kernel::Family;
@@ -7,13 +7,13 @@ use serde_json::{Value, json};
 
 use crate::search;
 
-/// The programs that the page has started, such as `raft` or `search-raft`, in alphabetical order.
+/// The programs that the page has started, such as `raft` or `board-raft`, in alphabetical order.
 fn programs(page: &Page) -> Value {
     page.value("[...new Set(workers.map(worker => worker.url.split('?')[1]))].sort()", Value::Null)
 }
 
 #[browser_test(LAPTOP.still())]
-fn a_search_only_loads_its_own_familys_programs(page: &Page) {
+fn a_search_only_loads_its_own_familys_program(page: &Page) {
     page.go("#/sandbox/zab");
     page.see("[data-node=n1]");
     assert_eq!(programs(page), json!(["zab"]));
@@ -21,8 +21,8 @@ fn a_search_only_loads_its_own_familys_programs(page: &Page) {
     search::finish(page, "found");
     let mut files = page.requested();
     files.retain(|path| path.contains("/engine-"));
-    assert!(files.iter().any(|path| path.ends_with("/engine-search-zab_bg.wasmz")), "{files:?}");
-    assert!(files.iter().all(|path| path.contains("/engine-zab") || path.contains("/engine-search-zab")), "{files:?}");
+    assert!(files.iter().any(|path| path.ends_with("/engine-zab_bg.wasmz")), "{files:?}");
+    assert!(files.iter().all(|path| path.contains("/engine-zab")), "{files:?}");
 }
 
 /// Drops a changed copy of the lesson that runs Raft, Paxos and Zab side by side. Checks it, and returns its only problem.
@@ -43,7 +43,7 @@ fn the_lesson_check_asks_the_family_of_each_compared_protocol(page: &Page) {
     page.use_menu("teach");
     page.click("[data-action=check]");
     page.see("[data-problems='0']");
-    assert_eq!(programs(page), json!(["paxos", "raft", "search-paxos", "search-raft", "search-zab", "zab"]));
+    assert_eq!(programs(page), json!(["paxos", "raft", "zab"]));
 }
 
 #[browser_test(LAPTOP.still())]

@@ -1,7 +1,13 @@
 //! A game's first screen is there before the program, which takes over without moving it or losing a tap.
 
+use std::{collections::BTreeSet, fs, path::Path};
+
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, browser_test, visit};
 use serde_json::Value;
+
+use crate::walk::curriculum;
+
+const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
 
 /// None of these is the size at which the first screen is drawn.
 const SCREENS: [Screen; 3] = [
@@ -17,29 +23,40 @@ const PARTS: &str = "all(`${arg} :is(.lesson-bar > b, .seat, .aim, .talk p, [dat
         return [element.dataset.node ?? element.textContent, ...[x, y, width, height].map(Math.round)];
     })";
 
-/// Gives the first lesson's page its first screen, as the optimized build does, and returns its path.
-fn with_first_screen(page: &Page, screen: Screen) -> &'static str {
-    const TEXT: &str = "<div id=\"static\">";
-    const PATH: &str = "lessons/what-can-go-wrong/index.html";
-    page.look_on(Screen { language: screen.language, ..LAPTOP.still() });
-    page.go("#/lesson/what-can-go-wrong");
-    let programs = page.value("quorumSite.programs.slice(quorumSite.root.length)", Value::Null);
-    let template = page.first_screen().replace("app-PROGRAMS/", programs.as_str().expect("a folder"));
-    page.look_on(screen);
-    page.host_gives(PATH, &page.site_file(PATH).replacen(TEXT, &format!("{template}{TEXT}"), 1));
-    PATH
-}
-
 fn parts(page: &Page, root: &str) -> Value {
     page.run("document.fonts.ready.then(() => requestAnimationFrame(() => requestAnimationFrame(arguments[0])))");
     page.value(PARTS, root)
+}
+
+/// Newcomers arrive at these games. `UPDATE_GOLDENFILES=1` rewrites their files.
+#[test]
+fn the_files_are_copies_of_the_featured_games_as_they_are_now() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www/built/first-screens");
+    let curriculum = curriculum();
+    let games = BTreeSet::from_iter(curriculum.path.iter().chain(&curriculum.invent));
+    for game in &games {
+        let mut line = String::new();
+        for screen in [LAPTOP, LAPTOP.chinese()] {
+            visit("first-screen-copy", screen.still(), |page| {
+                page.go(&format!("#/lesson/{game}"));
+                line += &page.first_screen();
+            });
+        }
+        let file = folder.join(game).with_extension("html");
+        if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
+            fs::write(&file, format!("{line}\n")).expect("the file can be written");
+        }
+        let is_current = fs::read_to_string(&file).is_ok_and(|saved| saved.trim_end() == line);
+        assert!(is_current, "{} is out of date. Run this test with UPDATE_GOLDENFILES=1", file.display());
+    }
+    assert_eq!(fs::read_dir(folder).expect("it's there").count(), games.len(), "delete the other games' files");
 }
 
 #[test]
 fn the_program_takes_over_without_moving_anything() {
     for screen in SCREENS {
         visit("first-screen", screen, |page| {
-            page.go_without_program(with_first_screen(page, screen));
+            page.go_without_program(LESSON_PAGE);
             page.see(".first-screen [data-node=n1]");
             page.must_be_accessible("the first screen");
             let before = parts(page, "#static");
@@ -51,7 +68,7 @@ fn the_program_takes_over_without_moving_anything() {
 
 #[browser_test(LAPTOP.still())]
 fn only_the_last_early_tap_counts_and_it_is_not_lost(page: &Page) {
-    page.go_without_program(with_first_screen(page, LAPTOP.still()));
+    page.go_without_program(LESSON_PAGE);
     page.click(".first-screen [data-verb=deliver]");
     page.click(".first-screen [data-verb=drop]");
     page.see("[data-verb=drop][aria-busy]");
@@ -62,14 +79,13 @@ fn only_the_last_early_tap_counts_and_it_is_not_lost(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn a_learner_who_has_begun_gets_no_first_screen_and_a_failed_download_leaves_the_text(page: &Page) {
-    let path = with_first_screen(page, LAPTOP.still());
-    page.go_without_program(&format!("{path}?step=slow-order"));
+    page.go_without_program(&format!("{LESSON_PAGE}?step=slow-order"));
     assert_eq!(page.count(".first-screen"), 0);
     page.let_program_arrive();
 
     page.expect_in_console("engine");
     page.host_loses(Some(".wasmz"));
-    page.go(path);
+    page.go(LESSON_PAGE);
     page.see("#static details");
     page.see_no(".first-screen");
 }

@@ -1,4 +1,4 @@
-//! The page and the engines come in parts (`crates/tools/split`), and a first visit only waits for the parts that it needs.
+//! A first visit starts with one of the page's small programs, and doesn't need the others.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -8,9 +8,7 @@ use serde_json::Value;
 use crate::{downloads::lesson_of_each_engine, learner::start_early, walk::curriculum};
 
 const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
-/// A lesson whose engine is in parts too. A game's program is in one piece.
-pub const SPLIT_LESSON_PAGE: &str = "lessons/raft-election/";
-/// None of these was recorded. Like most real browsers, they have several languages.
+/// Like most real browsers, these have several languages.
 const SCREENS: [Screen; 3] = [
     Screen { width: 412, height: 823, language: "en-GB,en", ..PHONE.dark() },
     Screen { width: 1366, height: 768, language: "fr-FR,fr,es,en-US,en", ..LAPTOP },
@@ -21,9 +19,11 @@ const SCREENS: [Screen; 3] = [
 const PRESS: &str = "one('[data-playing=true], [data-action=undo]:enabled')
     || void (one('button[data-answer]:not(:has(.tried)), .game-view .move:enabled') ?? one('[data-main]'))?.click()";
 
-/// Makes these parts of both programs missing.
-fn lose_parts(page: &Page, parts: &[&str]) {
-    parts.iter().for_each(|part| page.host_gives(&format!("_{part}.wasmz"), "not a program"));
+/// Breaks the page's other programs.
+fn only_keep(page: &Page, program: &str) {
+    for other in ["play", "guided", "full"].into_iter().filter(|other| *other != program) {
+        page.host_gives(&format!("page-{other}_bg.wasmz"), "not a program");
+    }
 }
 
 /// Delivers the first level's order, and waits for the ticket.
@@ -33,11 +33,10 @@ pub fn make_a_move(page: &Page) {
 }
 
 #[test]
-#[ignore = "needs the optimized site"]
-fn the_first_puzzle_plays_on_the_start_page_without_the_other_parts() {
+fn the_first_puzzle_plays_on_the_start_page_without_the_other_programs() {
     for screen in SCREENS {
         visit("first-visit-start", screen, |page| {
-            lose_parts(page, &["lesson", "rest"]);
+            only_keep(page, "play");
             make_a_move(page);
             page.see_no("#broken");
         });
@@ -45,8 +44,7 @@ fn the_first_puzzle_plays_on_the_start_page_without_the_other_parts() {
 }
 
 #[test]
-#[ignore = "needs the optimized site"]
-fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
+fn the_first_step_plays_without_the_other_programs_and_nothing_shifts() {
     const SHIFTS: &str = "(() => {
         const observer = new PerformanceObserver(() => {});
         observer.observe({ type: 'layout-shift', buffered: true });
@@ -54,7 +52,7 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
     })()";
     for screen in SCREENS {
         visit("first-visit-lesson", screen, |page| {
-            lose_parts(page, &["home", "lesson", "rest"]);
+            only_keep(page, "play");
             page.go(LESSON_PAGE);
             page.see("[data-node=n1]");
             page.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
@@ -67,12 +65,12 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
 }
 
 #[test]
-#[ignore = "needs the optimized site"]
-fn a_lesson_of_each_family_plays_without_the_other_parts() {
+#[ignore = "starts every engine"]
+fn a_lesson_of_each_family_plays_without_the_other_programs() {
     let lessons = lesson_of_each_engine().into_iter().filter(|(engine, _)| engine != "node");
     for ((engine, lesson), screen) in lessons.zip(SCREENS.into_iter().cycle()) {
         visit(&format!("first-visit-{lesson}"), screen, |page| {
-            lose_parts(page, &[if engine.starts_with("board-") { "lesson" } else { "home" }, "rest"]);
+            only_keep(page, if engine.starts_with("board-") { "play" } else { "guided" });
             page.go(&format!("lessons/{lesson}/"));
             page.until("time to run", PRESS, Value::Null);
             page.see_no("#broken");
@@ -81,7 +79,6 @@ fn a_lesson_of_each_family_plays_without_the_other_parts() {
 }
 
 #[test]
-#[ignore = "needs the optimized site"]
 fn the_games_that_the_start_page_features_have_a_first_screen() {
     let curriculum = curriculum();
     let lessons = BTreeSet::from_iter(curriculum.path.iter().chain(&curriculum.invent));
@@ -97,16 +94,15 @@ fn the_games_that_the_start_page_features_have_a_first_screen() {
 }
 
 #[test]
-#[ignore = "needs the optimized site"]
-fn an_embedded_lesson_plays_without_the_other_parts() {
+fn an_embedded_lesson_plays_without_the_other_programs() {
     let links = [
-        ("what-can-go-wrong/?assigned&embed", "lesson"),
-        ("paxos-one-value/?embed", "home"),
-        ("raft-election/?assigned&embed", "home"),
+        ("what-can-go-wrong/?assigned&embed", "play"),
+        ("paxos-one-value/?embed", "guided"),
+        ("raft-election/?assigned&embed", "guided"),
     ];
-    for ((link, other_part), screen) in links.into_iter().zip(SCREENS) {
+    for ((link, program), screen) in links.into_iter().zip(SCREENS) {
         visit("first-visit-embedded", screen, |page| {
-            lose_parts(page, &[other_part, "rest"]);
+            only_keep(page, program);
             page.go(&format!("lessons/{link}"));
             page.until("time to run", PRESS, Value::Null);
             page.see_no("#broken");
@@ -115,78 +111,35 @@ fn an_embedded_lesson_plays_without_the_other_parts() {
 }
 
 #[browser_test(LAPTOP)]
-#[ignore = "needs the optimized site"]
-fn an_early_start_needs_no_other_parts(page: &Page) {
-    lose_parts(page, &["home", "rest"]);
+fn an_early_start_needs_no_other_programs(page: &Page) {
+    only_keep(page, "guided");
     start_early(page);
     page.see_no("#broken");
 }
 
 #[browser_test(LAPTOP.still().chinese())]
-#[ignore = "needs the optimized site"]
 fn the_whole_translation_replaces_the_short_one(page: &Page) {
     page.host_delays("/zh.ftl", Duration::from_secs(2));
     page.go(LESSON_PAGE);
-    page.click("[data-action=lesson-menu]");
-    page.click("[data-action=teach]");
+    page.until(
+        "the whole translation",
+        "performance.getEntriesByType('resource').some(it => it.name.includes(arg))",
+        "/zh.ftl",
+    );
+    page.use_menu("teach");
     page.until("the dialog to be in Chinese", "/[一-龥]{6}/.test(one('dialog[open] p').textContent)", Value::Null);
     assert!(page.requested().iter().any(|path| path.ends_with("first/board-rpc.zh.txt")));
 }
 
 #[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn a_worker_compiles_the_page_and_the_page_also_starts_if_that_fails(page: &Page) {
+fn a_game_is_played_from_its_compiled_file_and_leads_to_the_next_game(page: &Page) {
+    only_keep(page, "play");
     page.go(LESSON_PAGE);
-    page.until("the worker's answer", "window.isWarmedUp", Value::Null);
-    let script = page.value("fetch(quorumSite.programs + 'quorum-web.js').then(got => got.text())", Value::Null);
-    page.host_gives("quorum-web.js", &script.as_str().expect("a text").replace("warm_up()", "missing()"));
-    page.reload();
-    page.see("[data-node=n1]");
-    page.see_no("#broken");
-    assert_eq!(page.value("window.isWarmedUp", Value::Null), Value::Null);
-}
-
-#[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way(page: &Page) {
-    // However late the first click comes, the page's download in the background only starts after its blocking one.
-    const HOLD_BACK: &str = "(() => {
-        const needed = Promise.withResolvers(), { send } = XMLHttpRequest.prototype, download = fetch;
-        XMLHttpRequest.prototype.send = function (...args) { needed.resolve(); return send.apply(this, args); };
-        window.fetch = (url, ...args) =>
-            String(url).endsWith('_rest.wasmz') ? needed.promise.then(() => download(url, ...args)) : download(url, ...args);
-    })()";
-    page.before_each_page(HOLD_BACK);
-    page.host_delays("_rest.wasmz", Duration::from_secs(3));
-    page.go(SPLIT_LESSON_PAGE);
-    page.inspect("n2");
-    page.see("[data-inspect=n2][aria-pressed=true]");
-    page.close_drawer();
-    let start = page.digest();
-    page.forward();
-    let blocking = "performance.getEntriesByType('resource').filter(entry => entry.initiatorType === 'xmlhttprequest' && entry.name.endsWith(arg)).length";
-    assert_eq!(page.value(blocking, "_rest.wasmz"), 1);
-    // The download in the background ends too, and changes nothing.
-    page.value("quorumParts.complete", Value::Null);
-    page.back();
-    assert_eq!(page.digest(), start);
-}
-
-#[test]
-#[ignore = "needs the optimized site"]
-fn a_part_that_cannot_be_downloaded_is_blamed_on_the_connection() {
-    for program in ["quorum-web", "engine-raft"] {
-        visit("first-visit-lost", LAPTOP.still(), |page| {
-            page.host_loses(Some(&format!("{program}_rest.wasmz")));
-            page.expect_in_console("couldn’t be downloaded");
-            page.go(SPLIT_LESSON_PAGE);
-            page.see(".seat");
-            page.click("[data-action=details]");
-            page.read("dialog#broken[open]", "Check your connection");
-            page.host_loses(None);
-            page.click("#broken-again");
-            page.see_no("#broken");
-            page.see(".seat");
-        });
-    }
+    make_a_move(page);
+    page.click(".brand");
+    page.click("a[href$='lessons/invent-raft/']");
+    page.see("[data-lesson=invent-raft] [data-node=n1]");
+    let sources =
+        Vec::from_iter(page.requested().into_iter().filter(|it| it.ends_with("/lesson.json") || it.ends_with(".md")));
+    assert_eq!(sources, [""; 0]);
 }

@@ -36,7 +36,7 @@ fn after_one_visit_a_whole_lesson_works_offline(page: &Page) {
 #[browser_test(LAPTOP.still())]
 fn the_search_is_stored_before_a_fix_step_needs_it(page: &Page) {
     first_visit(page, "lessons/what-can-go-wrong/?edition=2");
-    let search = page.value("quorumSite.programs + 'engine-search-raft_bg.wasmz'", Value::Null);
+    let search = page.value("quorumSite.programs + 'engine-raft_bg.wasmz'", Value::Null);
     page.until("the search to be stored", IS_STORED, search);
 }
 

@@ -48,7 +48,7 @@ fn walk(browser: &mut OtherBrowser) {
         "navigator.serviceWorker.controller && await caches.match(quorumSite.programs + 'engine-raft_bg.wasmz')",
     );
 
-    // The tools' code loads on demand.
+    // The tools are in the full program.
     browser.until("location.hash = '#/edit'");
     browser.until("one('#app [data-action=open-sandbox]')");
 

@@ -3,27 +3,22 @@
 use quorum_e2e::{Failure, LAPTOP, Page, browser_test, site_path, visit};
 use serde_json::Value;
 
-use crate::{
-    finding::ask,
-    first_visit::{SPLIT_LESSON_PAGE, make_a_move},
-    labs::wait_for_code,
-};
+use crate::{finding::ask, first_visit::make_a_move, labs::wait_for_code};
 
 const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
 const BUSY: Failure = Failure::Status(503);
 const FAILURES: [Failure; 4] = [Failure::CutOff, BUSY, Failure::Dropped, Failure::Status(429)];
 /// How often the page tries to download a file that the reader waits for.
 const TRIES: usize = 4;
-/// The files that the first lesson starts with, in any build.
-const FIRST_FILES: [&str; 9] = [
-    "/quorum-web_bg.wasmz",
-    "/quorum-web.js",
+/// The files that the first lesson starts with.
+const FIRST_FILES: [&str; 8] = [
+    "/page-play_bg.wasmz",
+    "/page-play.js",
     "/src/platform/site.js",
     "/engine.js",
     "/engine-board-rpc_bg.wasmz",
     "/engine-board-rpc.js",
-    "/what-can-go-wrong/lesson.json",
-    "/what-can-go-wrong/en.md",
+    "/what-can-go-wrong/en.bin",
     "/languages.json",
 ];
 
@@ -46,28 +41,28 @@ fn a_lesson_starts_although_each_of_its_downloads_fails_once(page: &Page) {
 }
 
 #[test]
-#[ignore = "needs the optimized site"]
-fn a_first_visit_gets_all_parts_the_translation_and_the_offline_copy_after_any_failure() {
-    const LATER_FILES: [&str; 7] = [
-        "/quorum-web_home.wasmz",
-        "/quorum-web_rest.wasmz",
+#[ignore = "takes over 15 seconds"]
+fn a_first_visit_gets_the_translation_and_the_offline_copy_after_any_failure() {
+    const LATER_FILES: [&str; 6] = [
+        "/page-full_bg.wasmz",
         "/board-rpc.zh.txt",
-        "/what-can-go-wrong/zh.md",
+        "/what-can-go-wrong/zh.bin",
         "/zh.ftl",
         "/offline.js",
         "/service-worker.js",
     ];
     for round in 0..FAILURES.len() {
         visit("retries-first-visit", LAPTOP.still().chinese(), |page| {
-            fail_each(page, &[&FIRST_FILES[..], &LATER_FILES].concat(), round);
+            let files = FIRST_FILES.into_iter().filter(|file| !file.ends_with("en.bin")).chain(LATER_FILES);
+            fail_each(page, &Vec::from_iter(files), round);
             crate::offline::first_visit(page, LESSON_PAGE);
             page.until("the lesson in Chinese", "/[一-龥]{4}/.test(one('.talk').textContent)", Value::Null);
             make_a_move(page);
             page.see_no("#broken");
         });
-        visit("retries-engine-parts", LAPTOP.still(), |page| {
-            fail_each(page, &["/engine-raft_lesson.wasmz", "/engine-raft_rest.wasmz"], round);
-            crate::offline::first_visit(page, SPLIT_LESSON_PAGE);
+        visit("retries-guided", LAPTOP.still(), |page| {
+            fail_each(page, &["/page-guided_bg.wasmz", "/engine-raft_bg.wasmz", "/majorities/en.md"], round);
+            crate::offline::first_visit(page, "lessons/majorities/");
             page.open_drawer("state");
             page.see_no("#broken");
         });
@@ -75,43 +70,11 @@ fn a_first_visit_gets_all_parts_the_translation_and_the_offline_copy_after_any_f
 }
 
 #[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn the_other_parts_arrive_after_the_host_has_failed_for_a_while(page: &Page) {
-    keep_failing(page, "/quorum-web_rest.wasmz", TRIES + 1);
+fn the_full_program_is_downloaded_again(page: &Page) {
     page.go(LESSON_PAGE);
-    page.value("quorumParts.complete", Value::Null);
-}
-
-#[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn code_on_demand_is_downloaded_again_and_never_waits_for_a_part_that_is_missing(page: &Page) {
-    // Most clicks that open such code have blocked on the player's parts before, so this calls the loader itself.
-    const LOAD: &str = "import(quorumSite.programs + 'on-demand/loader.js')
-        .then(loader => loader.fetch(quorumSite.programs + 'on-demand/split_tools.wasmz')).then(() => 'loaded', String)";
-    page.host_loses(Some("/quorum-web_rest.wasmz"));
-    page.go(LESSON_PAGE);
-    let error = page.value(LOAD, Value::Null).to_string();
-    assert!(error.contains("quorum-web_rest.wasmz: the server answered 404"), "{error}");
-    page.host_loses(None);
-    assert_eq!(page.value(LOAD, Value::Null), "loaded");
-
-    fail_each(page, &["/split_tools.wasmz", "/editor.css"], 0);
+    fail_each(page, &["/page-full_bg.wasmz", "/page-full.js", "/editor.css"], 0);
     page.value("location.hash = '#/edit'", Value::Null);
     page.see("[data-action=open-sandbox]");
-}
-
-#[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn a_part_that_the_program_is_blocked_on_is_downloaded_again(page: &Page) {
-    const HOLD_BACK: &str = "(download => {
-        window.fetch = (url, ...rest) => String(url).endsWith('_rest.wasmz') ? new Promise(() => {}) : download(url, ...rest);
-    })(fetch)";
-    page.before_each_page(HOLD_BACK);
-    fail_each(page, &["/quorum-web_rest.wasmz"; 2], 0);
-    page.go(SPLIT_LESSON_PAGE);
-    page.click("[data-action=details]");
-    page.see(".drawer");
-    page.see_no("#broken");
 }
 
 #[browser_test(LAPTOP.still())]
@@ -144,13 +107,15 @@ fn a_chapters_figure_and_its_search_arrive_after_a_failure(page: &Page) {
 #[ignore = "takes over 15 seconds"]
 fn a_download_that_keeps_failing_ends_in_an_error_and_works_on_the_next_try() {
     for (file, error) in [
-        ("/quorum-web_bg.wasmz", "#boot-words"),
-        ("/quorum-web.js", "#boot-words"),
+        ("/page-play_bg.wasmz", "#boot-words"),
+        ("/page-play.js", "#boot-words"),
         ("/engine.js", ".screen [role=alert]"),
         ("/engine-board-rpc_bg.wasmz", ".screen [role=alert]"),
         ("/what-can-go-wrong/lesson.json", ".notice"),
     ] {
         visit("retries-error", LAPTOP.still(), |page| {
+            // The page only reads a game's sources if it has no compiled file.
+            page.host_loses(Some("/en.bin").filter(|_| file.ends_with(".json")));
             keep_failing(page, file, TRIES);
             page.expect_in_console("the server answered 503");
             page.go(LESSON_PAGE);

@@ -137,7 +137,7 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled(page: 
     page.click("[data-action=cancel-search]");
     page.see_no("[data-search]");
     // A late error from the stopped worker doesn't break the page.
-    let stopped = "workers.findLast(worker => worker.url.includes('search-raft'))";
+    let stopped = "workers.findLast(worker => worker.url.endsWith('?raft'))";
     page.value(&format!("{stopped}.dispatchEvent(new Event('error'))"), Value::Null);
     page.forward();
 }
@@ -173,8 +173,8 @@ fn a_search_can_start_at_the_cursor(page: &Page) {
 #[browser_test(LAPTOP.still())]
 fn a_worker_that_fails_to_load_shows_an_error_and_the_page_keeps_working(page: &Page) {
     page.open_ready_sandbox("raft");
-    page.host_loses(Some("engine-search-raft.js"));
-    page.expect_in_console("engine-search-raft.js");
+    page.host_loses(Some("engine-raft.js"));
+    page.expect_in_console("engine-raft.js");
     open_dialog(page, "");
     page.click("[data-action=begin-search]");
     page.see("[data-search=failed]");

@@ -1,108 +1,121 @@
-//! The code of the instructors' tools and of the experts' details is downloaded when they're opened.
-
-use std::time::Duration;
+//! If a small program meets something that it doesn't have, the full one takes over without loading the page again.
 
 use quorum_e2e::{LAPTOP, Page, browser_test, visit};
+use serde_json::json;
 
-use crate::offline::first_visit;
+use crate::{first_visit::make_a_move, offline::first_visit};
 
-const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
-/// A game has no drawer.
-const PAGE_WITH_DRAWER: &str = "lessons/what-can-go-wrong/?edition=2";
-const TOOLS: &str = "split_tools.wasmz";
-const DETAILS: &str = "split_details.wasmz";
+const GAME_PAGE: &str = "lessons/what-can-go-wrong/";
+const GUIDED_PAGE: &str = "lessons/majorities/";
+const FULL: &str = "page-full_bg.wasmz";
 
 fn has_requested(page: &Page, file: &str) -> bool {
     page.requested().iter().any(|path| path.ends_with(file))
 }
 
 #[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn the_details_are_downloaded_when_they_are_opened(page: &Page) {
-    // Some hosts don't know the type of WebAssembly, so the page has to pass that on itself.
-    page.before_each_page(
-        "(download => { window.fetch = async (url, ...rest) => {
-            const response = await download(url, ...rest);
-            return String(url).includes('/on-demand/') ? new Response(response.body, { status: response.status }) : response;
-        }; })(fetch)",
-    );
-    page.go(PAGE_WITH_DRAWER);
-    page.value("quorumParts.complete", "");
-    assert!(!has_requested(page, DETAILS));
+fn teach_opens_in_the_full_program_and_the_game_goes_on(page: &Page) {
+    page.go(GAME_PAGE);
+    make_a_move(page);
+    assert!(!has_requested(page, FULL));
+    page.value("window.stayed = true", "");
 
-    page.open_drawer("timeline");
-    page.see("[data-open-view=space-time] svg");
-    assert!(has_requested(page, DETAILS));
-    assert!(!has_requested(page, TOOLS));
+    page.use_menu("teach");
+    page.see("dialog[open] [data-action=check]");
+    assert!(has_requested(page, FULL));
+    page.click("dialog[open] .icon-btn");
+    page.see_no("dialog[open]");
+    // If the first program still listened, this would make two moves.
+    page.click("[data-action=undo]");
+    make_a_move(page);
+    assert_eq!(page.value("[window.stayed, all('.screen').length]", ""), json!([true, 1]));
 }
 
 #[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn details_that_could_not_be_downloaded_say_so_and_work_on_the_next_try(page: &Page) {
-    page.host_loses(Some(DETAILS));
-    page.expect_in_console("the server answered 404");
-    page.go(PAGE_WITH_DRAWER);
-    page.use_menu("share");
+fn a_guided_lesson_has_its_details_and_leads_back_to_the_start_page(page: &Page) {
+    page.go(GUIDED_PAGE);
+    page.open_drawer("timeline");
+    page.see("[data-open-view=space-time] svg");
+    assert!(!has_requested(page, FULL));
+    page.close_drawer();
+
+    page.click(".brand");
+    page.see(".live [data-node]");
+    page.value("history.back()", "");
+    page.see("[data-lesson=majorities] .seat");
+}
+
+#[browser_test(LAPTOP.still())]
+fn a_dialog_that_could_not_be_downloaded_says_so_and_works_on_the_next_try(page: &Page) {
+    page.host_loses(Some(FULL));
+    page.go(GAME_PAGE);
+    page.use_menu("teach");
     page.read(".page-toast .toast", "Check your connection");
     page.click(".page-toast .icon-btn");
-    page.click("[data-action=details]");
-    page.read(".drawer [role=alert]", "Check your connection");
+    make_a_move(page);
+    page.use_menu("teach");
+    page.read(".page-toast .toast", "Check your connection");
 
     page.host_loses(None);
-    page.click(".drawer [data-action=download-again]");
-    page.see_no(".drawer [role=alert]");
-    page.open_drawer("state");
+    page.click("[data-action=download-again]");
+    page.see("dialog[open] [data-action=check]");
     page.see_no("#broken");
 }
 
 #[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
 fn a_tool_that_could_not_be_downloaded_says_so_and_works_on_the_next_try(page: &Page) {
-    page.host_loses(Some(TOOLS));
-    page.expect_in_console("the server answered 404");
+    page.host_loses(Some(FULL));
     page.go("");
     page.drop_text("history.edn", include_str!("../../histories/stale-read.edn"));
+    page.read(".page-toast .toast", "Check your connection");
+    page.value("location.hash = '#/edit'", "");
     page.read("main [role=alert]", "Check your connection");
 
     page.host_loses(None);
     page.click("main [data-action=download-again]");
-    page.read("main > .finding.faulty", "read → 1");
-}
-
-#[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn a_problem_set_downloads_its_diagram_while_the_student_types_their_name(page: &Page) {
-    page.go("lessons/problems-time/");
-    let has_arrived = "performance.getEntriesByType('resource').some(entry => entry.name.endsWith(arg))";
-    page.until("the download", has_arrived, DETAILS);
-    crate::class::enter_name(page, "Ada");
-    page.see(".scene [data-open-view=space-time] svg");
-}
-
-#[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn a_tool_that_is_opened_early_waits_for_the_rest_of_the_player(page: &Page) {
-    // Opening a tool doesn't run this part, but the tool's code can.
-    page.host_delays("quorum-web_home.wasmz", Duration::from_secs(3));
-    page.go(LESSON_PAGE);
-    page.value("location.hash = '#/edit'", "");
     page.see("[data-action=open-sandbox]");
-    page.see_no("#broken");
 }
 
 #[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn the_offline_copy_has_the_details_but_not_the_tools(page: &Page) {
-    first_visit(page, PAGE_WITH_DRAWER);
-    assert!(!has_requested(page, TOOLS));
+fn a_file_that_is_dropped_on_a_small_program_opens_in_the_full_one(page: &Page) {
+    for path in ["", GUIDED_PAGE] {
+        page.go(path);
+        page.drop_text("history.edn", include_str!("../../histories/stale-read.edn"));
+        page.read("main > .finding.faulty", "read → 1");
+    }
+}
 
+#[test]
+fn a_game_without_a_sound_compiled_file_is_read_from_its_sources() {
+    let faults: [fn(&Page); 2] =
+        [|page| page.host_loses(Some("/en.bin")), |page| page.host_gives("/en.bin", "damaged")];
+    for fault in faults {
+        visit("switching-compiled", LAPTOP.still(), |page| {
+            fault(page);
+            page.go(GAME_PAGE);
+            make_a_move(page);
+            assert!(has_requested(page, "/what-can-go-wrong/en.md"));
+        });
+    }
+}
+
+#[browser_test(LAPTOP.still())]
+fn an_authors_draft_comes_before_the_compiled_game(page: &Page) {
+    let text = page.site_file(&format!("{GAME_PAGE}en.md")).replacen("# ", "# My own ", 1);
+    let draft = json!({ "json": page.site_file(&format!("{GAME_PAGE}lesson.json")), "texts": { "en": text } });
+    page.store("quorum.draft.what-can-go-wrong", &draft.to_string());
+    page.go(GAME_PAGE);
+    page.read("#app .lesson-bar", "My own");
+}
+
+#[browser_test(LAPTOP.still())]
+fn the_offline_copy_has_the_details_and_the_tools(page: &Page) {
+    first_visit(page, GUIDED_PAGE);
     page.host_is_down(true);
     page.open_drawer("timeline");
     page.see("[data-open-view=space-time] svg");
-    page.expect_in_console("net::ERR_FAILED");
-    page.expect_in_console("Failed to fetch");
     page.value("location.hash = '#/edit'", "");
-    page.read("main [role=alert]", "Check your connection");
+    page.see("[data-action=open-sandbox]");
 }
 
 #[browser_test(LAPTOP.still())]
@@ -147,12 +160,4 @@ fn a_lesson_from_a_file_can_be_printed_even_if_the_tab_cannot_store_it(page: &Pa
     page.read(".lesson-bar", "My own");
     page.go("lessons/majorities/#/lesson/majorities?handout");
     page.read(".paper h1", "My own");
-}
-
-#[browser_test(LAPTOP.still())]
-#[ignore = "needs the optimized site"]
-fn an_author_with_drafts_has_the_editor_offline(page: &Page) {
-    page.store("quorum.draft.mine", "{}");
-    first_visit(page, "glossary/");
-    assert!(has_requested(page, TOOLS));
 }

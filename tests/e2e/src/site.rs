@@ -118,7 +118,7 @@ pub fn compressed_size(path: &str) -> u64 {
     let file = path.trim_start_matches(&base).to_owned() + if path.ends_with('/') { "index.html" } else { "" };
     *SIZES.lock().unwrap_or_else(PoisonError::into_inner).entry(file).or_insert_with_key(|file| {
         let content = fs::read(folder.join(file)).unwrap_or_else(|why| panic!("{file}: {why}"));
-        if file.ends_with(".png") { content.len() as u64 } else { gzipped_size(&content) }
+        if file.ends_with(".png") || file.ends_with(".wasmz") { content.len() as u64 } else { gzipped_size(&content) }
     })
 }
 

@@ -98,7 +98,7 @@ pub struct Lesson {
     #[serde(with = "as_json::if_binary")]
     #[cfg_attr(feature = "schema", schemars(with = "Scenario"))]
     pub scenario: Scenario,
-    /// Up to two other protocols to run side by side, in the same cluster with the same faults. Put all faults into the
+    /// Up to four other protocols to run side by side, in the same cluster with the same faults. Put all faults into the
     /// scenario's `script`: steps can't use actions then.
     #[serde(default, rename = "beside")]
     pub comparisons: Vec<Comparison>,

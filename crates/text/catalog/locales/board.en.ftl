@@ -282,3 +282,59 @@ counter-client-works = has the lock, read { $read }
 counter-client-writes = has the lock, writing { $value }
 client-idle = idle client
 client-waits = waiting for { $server } to answer “{ $request }”
+
+## What learners take with them from a game
+
+revision-attack = Your attack, as a sequence diagram
+revision-attack-on = Your attack in “{ $title }”
+revision-told-deliver = { $from }’s { $name } reaches { $to }.
+revision-told-drop = { $from }’s { $name } to { $to } is lost.
+revision-told-interrupt = { $to } handles { $from }’s { $name }, and crashes.
+revision-refuses = refuses ≤ { $round }
+revision-changed = has just changed
+revision-stopped = down or frozen
+revision-flaw = , when your rule was still wrong:{" "}
+revision-waits = A dashed line shows how long a letter waited.
+revision-abridged = Routine letters are left out.
+revision-refusal = { $name }: no
+revision-seconds = { $count ->
+    [one] One second passes.
+   *[other] { $count } seconds pass.
+}
+revision-save = Save as a picture
+revision-safety = Why it’s safe
+revision-needs = needs { $count } of { $all }
+revision-try-groups = Can you keep the groups apart? Tap a name to add or remove it.
+revision-in-both = { $names } { $count ->
+    [one] is
+   *[other] are
+} in both groups.
+revision-apart = Now they’re apart.
+revision-too-small = But “{ $group }” only counts with at least { $count }.
+revision-which-step = { $count ->
+    [0] Put the argument in order. Which step comes first?
+   *[other] Which step follows from that?
+}
+revision-too-early = Not yet: that step depends on one that’s still missing.
+revision-argued = That’s the whole argument. Each link leads to the level in which you saw that step.
+revision-costs = What it costs
+revision-round-trips = Round trips
+revision-letters = Letters
+revision-forced-writes = Forced writes
+revision-counted = Counted in one run, on all servers. A person’s request to a leader or coordinator and its reply are left out.
+revision-yours = your rule
+revision-run = The run: { $name }
+revision-message = Message with the link
+revision-dare = { $count ->
+    [one] I did it in 1 move. Can you?
+   *[other] I did it in { $count } moves. Can you?
+}
+revision-dare-plain = I solved this level. Can you?
+revision-sheet-title = { $title }: your sheet
+revision-rules-missing = { $count ->
+    [one] One more rule appears here once you’ve earned it.
+   *[other] { $count } more rules appear here as you earn them.
+}
+revision-step-missing = A later level adds this step.
+revision-when-not = When not to use it
+challenge-link = Link to this puzzle

@@ -288,3 +288,75 @@ storage-save = Download a copy
 storage-tab = Open in a tab
 storage-week = This browser deletes your work if you don’t come back for a week.
 hand-in-ending = Hand in your work
+
+## The glossary
+
+glossary-loading = Loading the glossary…
+glossary-lost = The glossary couldn’t be loaded.
+glossary-none = No term matches “{ $text }”.
+glossary-about = Every term from the lessons, plus a few others, each explained in one sentence.
+glossary-search = Search the glossary
+glossary-count = { $n ->
+    [one] one term
+   *[other] { $n } terms
+}
+glossary-lessons = Lessons
+glossary-source = Source
+glossary-broken = lessons/glossary/{ $file }: { $why }
+
+## Handing in
+
+hand-in-about = If this lesson is an assignment, download the file and send it to your instructor. This site doesn’t send it for you. The file contains your name, your answers, the hints and solutions that you opened, your runs, and your code.
+hand-in-name-fixed = Your tasks are based on this name. To change the name, start the lesson over.
+hand-in-id-fixed = Your problems are based on this ID. To change it, start the assignment over.
+hand-in-about-assignment = Download the file, and send it to your instructor. This site doesn’t send it for you. If you hand in several files, the last one counts.
+hand-in-no-rule = { $answer }, but no rule yet
+hand-in-download = Download the file
+hand-in-link = Or send this link instead
+hand-in-no-link = Your work is too large for a link, so send the file.
+hand-in-unsaved = Your browser couldn’t save your work. Download it before you leave this page.
+hand-in-right = first answer was right
+hand-in-wrong = first answer was wrong
+hand-in-answered = answered
+hand-in-solved = solved, with your run
+hand-in-done = done
+hand-in-open = not done yet
+hand-in-solve-again = no valid run: restart this step and solve it again
+assign-points = { $n ->
+    [one] It’s worth 1 point
+   *[other] It’s worth { $n } points
+}
+assign-point = 1 point
+assign-point-own = own problem: 1 point
+assign-point-own-and-rule = own problem: 1 point, and 1 for the rule
+assign-rules-condition = { $of ->
+    [one] Rules can be copied, so they only earn points once the level that’s marked “own problem” is won.
+   *[other] Rules can be copied, so they only earn points once { $n } of the { $of } levels that are marked “own problem” are solved.
+}
+assign-point-and-rule = 1 point for the win, 1 for the rule
+assign-rule = 1 point for the rule
+assign-no-point = no points
+hand-in-student = Student ID or email (optional)
+hand-in-code-solved = solved, with your code
+hand-in-code-changed = solved, with the code that passed and your later changes
+hand-in-code-open = not passed yet, with the code in your editor
+
+## A route, day by day
+
+route-about = { $count } portions of about 20 minutes, in { $days } days. Once you’ve started, each lesson leads to the next one on this route.
+route-day = Day { $day }
+route-steps = steps { $first } to { $last }
+route-minutes = { $count } min
+route-go = Day { $day }: play “{ $title }”
+route-leave = Leave this route
+
+## Copying and saving
+
+share-drawing = Drawing…
+share-picture-failed = The picture couldn’t be made. Check your connection, and try again.
+print-back = Back to the lesson
+share-copy = Copy
+share-copied = Copied.
+share-by-hand = Your browser blocked copying. The text is selected, so you can copy it with your keyboard.
+share-long = This link is { $n } characters long. Some apps cut off links after { $safe } characters, so it’s safer to send the file below.
+copy-named = Copy: { $what }

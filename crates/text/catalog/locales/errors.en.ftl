@@ -253,3 +253,10 @@ refusal-just-adjusted = { $node }’s clock has just been adjusted, and can’t 
 refusal-just-resumed = { $node } has just resumed, and can’t be paused again yet
 refusal-beyond-end = the crash refers to more steps or unsaved writes than { $node } has. Use a smaller number
 condition-down = servers down: { $down } (goal: { $needed })
+
+## Hand-ins
+
+hand-in-too-large = This file is larger than 1 MB, so it can’t be a submission. Ask the student to hand in their work again.
+hand-in-damaged = This file isn’t a valid submission ({ $why }). Ask the student to hand in their work again.
+hand-in-format = This submission uses format { $format }, which this version of Quorum Lab can’t read. Grade it on the site that the student used.
+hand-in-bad-id = This file has an invalid ID for a lesson, a step or an answer. Ask the student to hand in their work again.

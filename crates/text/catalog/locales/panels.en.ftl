@@ -1,4 +1,4 @@
-# The text of the sandbox, the drawer, the glossary and the dialogs.
+# The text of the sandbox, the drawer and the dialogs.
 
 # How numbers, times and lists are written.
 elapsed-ms = { MS($us) }
@@ -20,8 +20,6 @@ share-download = Download recording
 share-png = Stage as PNG
 share-svg = Stage as SVG
 share-gif = Animation as GIF
-share-drawing = Drawing…
-share-picture-failed = The picture couldn’t be made. Check your connection, and try again.
 open-title = Open a run or a lesson
 open-words = To open a run, choose its recording. To open a lesson, choose its lesson.json and en.md together. You can also drop files or a lesson folder anywhere on this page.
 
@@ -339,37 +337,6 @@ search-states-max = Maximum number of states
 search-begin = Search
 search-open = Find a violation…
 
-# The glossary
-glossary-loading = Loading the glossary…
-glossary-lost = The glossary couldn’t be loaded.
-glossary-none = No term matches “{ $text }”.
-glossary-about = Every term from the lessons, plus a few others, each explained in one sentence.
-glossary-search = Search the glossary
-glossary-count = { $n ->
-    [one] one term
-   *[other] { $n } terms
-}
-glossary-lessons = Lessons
-glossary-source = Source
-
-## Handing in
-hand-in-about = If this lesson is an assignment, download the file and send it to your instructor. This site doesn’t send it for you. The file contains your name, your answers, the hints and solutions that you opened, your runs, and your code.
-hand-in-name-fixed = Your tasks are based on this name. To change the name, start the lesson over.
-hand-in-id-fixed = Your problems are based on this ID. To change it, start the assignment over.
-hand-in-about-assignment = Download the file, and send it to your instructor. This site doesn’t send it for you. If you hand in several files, the last one counts.
-hand-in-no-rule = { $answer }, but no rule yet
-hand-in-download = Download the file
-hand-in-link = Or send this link instead
-hand-in-no-link = Your work is too large for a link, so send the file.
-hand-in-unsaved = Your browser couldn’t save your work. Download it before you leave this page.
-hand-in-right = first answer was right
-hand-in-wrong = first answer was wrong
-hand-in-answered = answered
-hand-in-solved = solved, with your run
-hand-in-done = done
-hand-in-open = not done yet
-hand-in-solve-again = no valid run: restart this step and solve it again
-
 ## For instructors
 teach-in-class = Use it in class
 teach-lecture = Start the lecture view
@@ -383,24 +350,10 @@ assign-count-all = Also give points where students could look up or copy the ans
 assign-make = Make the assignment
 assign-running = Making the assignment…
 assign-unchecked = The lesson has to pass its check first: { $why }
-assign-points = { $n ->
-    [one] It’s worth 1 point
-   *[other] It’s worth { $n } points
-}
 assign-no-points = Students could look up or copy every answer here, so the grades will only say what’s done. To give points anyway, check the second box.
-assign-point = 1 point
-assign-point-own = own problem: 1 point
-assign-point-own-and-rule = own problem: 1 point, and 1 for the rule
-assign-rules-condition = { $of ->
-    [one] Rules can be copied, so they only earn points once the level that’s marked “own problem” is won.
-   *[other] Rules can be copied, so they only earn points once { $n } of the { $of } levels that are marked “own problem” are solved.
-}
 assign-partial-credit = Give a share of the point for each test that passes.
 assign-file-about = To open that file, students drop it on this site.
 assign-where = To make one, open a lesson, and choose “Teach” in its ⋯ menu.
-assign-point-and-rule = 1 point for the win, 1 for the rule
-assign-rule = 1 point for the rule
-assign-no-point = no points
 assign-for-students = For your students
 assign-link = Link for students
 assign-try = Try it as a student
@@ -453,7 +406,6 @@ grades-from-file = Graded { $n ->
 grades-evidence = A step earns one point if the replay shows that the student solved it. Self-reported results earn no points, because students can edit them.
 grades-no-points = All results are self-reported. This lesson has no step that earns a point: a level that can be won or has “reasons”, a “write” step, a “turn” step with “graded”, or a “reach” or “break” step with a “start” field.
 grades-csv = Download as CSV
-print-back = Back to the lesson
 print-key-title = Answer key: { $title }
 print-before = At the start of step { $number }
 print-after = At the end of step { $number }
@@ -517,67 +469,3 @@ mode-sometimes = sometimes
 property-holds = true
 property-false = false
 property-open = not yet
-
-## What learners take with them from a game
-
-revision-attack = Your attack, as a sequence diagram
-revision-attack-on = Your attack in “{ $title }”
-revision-told-deliver = { $from }’s { $name } reaches { $to }.
-revision-told-drop = { $from }’s { $name } to { $to } is lost.
-revision-told-interrupt = { $to } handles { $from }’s { $name }, and crashes.
-revision-refuses = refuses ≤ { $round }
-revision-changed = has just changed
-revision-stopped = down or frozen
-revision-flaw = , when your rule was still wrong:{" "}
-revision-waits = A dashed line shows how long a letter waited.
-revision-abridged = Routine letters are left out.
-revision-refusal = { $name }: no
-revision-seconds = { $count ->
-    [one] One second passes.
-   *[other] { $count } seconds pass.
-}
-revision-save = Save as a picture
-revision-safety = Why it’s safe
-revision-needs = needs { $count } of { $all }
-revision-try-groups = Can you keep the groups apart? Tap a name to add or remove it.
-revision-in-both = { $names } { $count ->
-    [one] is
-   *[other] are
-} in both groups.
-revision-apart = Now they’re apart.
-revision-too-small = But “{ $group }” only counts with at least { $count }.
-revision-which-step = { $count ->
-    [0] Put the argument in order. Which step comes first?
-   *[other] Which step follows from that?
-}
-revision-too-early = Not yet: that step depends on one that’s still missing.
-revision-argued = That’s the whole argument. Each link leads to the level in which you saw that step.
-revision-costs = What it costs
-revision-round-trips = Round trips
-revision-letters = Letters
-revision-forced-writes = Forced writes
-revision-counted = Counted in one run, on all servers. A person’s request to a leader or coordinator and its reply are left out.
-revision-yours = your rule
-revision-run = The run: { $name }
-revision-message = Message with the link
-revision-dare = { $count ->
-    [one] I did it in 1 move. Can you?
-   *[other] I did it in { $count } moves. Can you?
-}
-revision-dare-plain = I solved this level. Can you?
-revision-sheet-title = { $title }: your sheet
-revision-rules-missing = { $count ->
-    [one] One more rule appears here once you’ve earned it.
-   *[other] { $count } more rules appear here as you earn them.
-}
-revision-step-missing = A later level adds this step.
-revision-when-not = When not to use it
-
-## A route, day by day
-
-route-about = { $count } portions of about 20 minutes, in { $days } days. Once you’ve started, each lesson leads to the next one on this route.
-route-day = Day { $day }
-route-steps = steps { $first } to { $last }
-route-minutes = { $count } min
-route-go = Day { $day }: play “{ $title }”
-route-leave = Leave this route

@@ -231,11 +231,6 @@ card-delay-do = Delay
 
 panes = Panels
 share-saving = Preparing the link…
-share-copy = Copy
-share-copied = Copied.
-share-by-hand = Your browser blocked copying. The text is selected, so you can copy it with your keyboard.
-share-long = This link is { $n } characters long. Some apps cut off links after { $safe } characters, so it’s safer to send the file below.
-copy-named = Copy: { $what }
 shared-title = A shared run
 shared-loading = Opening the shared run…
 sandbox-cut-off-leader = cut off, thinks it leads
@@ -403,7 +398,6 @@ score-equal = Your run also has { $n ->
     [one] one action
    *[other] { $n } actions
 }, so it can’t be beaten.
-glossary-broken = lessons/glossary/{ $file }: { $why }
 hand-in-uncounted = You can’t hand in this run, because it was shared with you, or because you changed how it starts. Restart this step and solve it from the beginning.
 lesson-no-step = The link leads to the step “{ $step }”, but this lesson has no such step.
 lesson-no-workshop = The editor couldn’t be loaded. Check your connection and reload the page.
@@ -437,7 +431,6 @@ medal-moves = { $n ->
    *[other] { $n } moves
 }
 medal-moves-par = { $n } moves. For gold, do it in { $par }.
-challenge-link = Link to this puzzle
 challenge-about = { $n ->
     [one] The link opens this puzzle with your score, one move. It doesn’t show how you did it.
    *[other] The link opens this puzzle with your score, { $n } moves. It doesn’t show how you did it.

@@ -56,7 +56,7 @@ pub fn english() -> Vec<&'static str> {
     [&FIRST_ENGLISH[..], &TIMED_ENGLISH, &LATER_ENGLISH].concat()
 }
 
-/// The part of it that the start page and a game need. The page adds the others with [`extend`], from their downloads.
+/// The part of it that the start page and a game need. The page's other programs add the rest with [`extend`].
 pub const FIRST_ENGLISH: [&str; 4] = [
     include_str!("../locales/en.ftl"),
     include_str!("../locales/board.en.ftl"),
@@ -82,7 +82,7 @@ pub struct LinkedEnglish(pub fn() -> Vec<&'static str>);
 
 inventory::collect!(LinkedEnglish);
 
-/// The page has none of this, because its downloads and its engines bring their own text.
+/// The page has none of this, because its programs and its engines bring their own text.
 fn more_english() -> Vec<&'static str> {
     if cfg!(all(target_family = "wasm", target_os = "unknown")) {
         return Vec::new();

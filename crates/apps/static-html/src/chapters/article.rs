@@ -80,7 +80,7 @@ impl Chapter {
         let parts: Vec<_> = text.split("\n## ").map(|part| part.split_once('\n').unwrap_or((part, ""))).collect();
         let ((title, lede), parts) = (parts[0], &parts[1..]);
         let Some(anchors) = anchors(id, parts.len()) else {
-            bail!("{language}.md needs the “##” headings that docs/write-a-chapter.md describes");
+            bail!("{language}.md needs the “##” headings that docs/add-a-protocol.md describes");
         };
         let section = |(anchor, &(heading, text)): (String, &(&str, &str))| Section {
             heading: heading.to_owned(),

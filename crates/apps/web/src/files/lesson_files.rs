@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, rc::Rc, sync::OnceLock};
 
 use quorum_kernel::Text;
-use quorum_lesson::{Bundle, CompiledGame, Curriculum, Lesson, edition_file, prose::Prose, student_copy};
+use quorum_lesson::{Bundle, CompiledGame, Curriculum, Lesson, edition_file, prose::Prose};
 use quorum_text::{ENGLISH, Language};
 use yew::{hook, use_mut_ref};
 
@@ -23,6 +23,9 @@ pub(super) static PARSERS: OnceLock<Parsers> = OnceLock::new();
 type LessonWithText = (Lesson, Prose, Option<Text>);
 
 pub(super) struct Parsers {
+    pub bundle: fn(String) -> Bundle,
+    /// The copy for students, as one file.
+    pub for_link: fn(&Bundle) -> Result<String, Text>,
     pub structure: fn(&str) -> Result<Lesson, Text>,
     pub with_text: fn(&str, &str, &str, &str) -> Result<LessonWithText, Text>,
 }
@@ -99,7 +102,7 @@ impl LessonFiles {
         if PARSERS.get().is_none() {
             return Err(switch_page_to_full().await);
         }
-        let bundle = Bundle::new(fetch_text(&format!("lessons/{}", edition_file(&self.id, edition))).await?);
+        let bundle = (parsers()?.bundle)(fetch_text(&format!("lessons/{}", edition_file(&self.id, edition))).await?);
         Ok(Self::read(&self.id, Rc::new(bundle), LessonOrigin::EarlierEdition, ENGLISH)?.in_language(language))
     }
 
@@ -149,7 +152,7 @@ impl LessonFiles {
     }
 
     async fn fetch_from_site(id: &str, language: &Language) -> Result<Self, Text> {
-        let mut bundle = Bundle::new(fetch_text(&format!("lessons/{id}/lesson.json")).await?);
+        let mut bundle = (parsers()?.bundle)(fetch_text(&format!("lessons/{id}/lesson.json")).await?);
         for code in [ENGLISH, &language.code] {
             if !bundle.texts.contains_key(code) {
                 match fetch_text(&format!("lessons/{id}/{code}.md")).await {
@@ -174,7 +177,7 @@ impl LessonFiles {
     /// Like [`LessonFiles::unhosted`], for a link's payload.
     pub async fn unpack(payload: &str, origin: LessonOrigin) -> Result<Self, Text> {
         let json = unpack(payload).await.map_err(|_| Text::new("lesson-bad-link"))?;
-        Self::unhosted(Rc::new(Bundle::new(json)), origin)
+        Self::unhosted(Rc::new((parsers()?.bundle)(json)), origin)
     }
 
     /// Switches from English to another language, if there's a complete translation.
@@ -244,8 +247,7 @@ impl LessonFiles {
         if self.origin != LessonOrigin::File {
             return Ok(self.route());
         }
-        let json = student_copy(&self.bundle.single_file());
-        (parsers()?.structure)(&json).map_err(|_| Text::new("teach-too-large"))?;
+        let json = (parsers()?.for_link)(&self.bundle)?;
         Ok(Route::Packed { lesson: pack(&json).await?, run: None })
     }
 

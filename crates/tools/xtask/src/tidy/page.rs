@@ -1,11 +1,11 @@
-//! The page's design: which of its parts use which, and what a game downloads. See `docs/architecture/page.md`.
+//! The page's design: which of its parts use which, and what a game downloads. See `docs/architecture/site.md`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{assert_none, import_circles::paths, name, sources};
+use super::{assert_none, import_circles::paths, name, root, sources};
 
 /// Each folder, and the others that it uses.
-const PARTS: [(&str, &[&str]); 9] = [
+const PARTS: [(&str, &[&str]); 10] = [
     ("platform", &[]),
     ("files", &["platform"]),
     ("widgets", &["platform", "files"]),
@@ -15,6 +15,7 @@ const PARTS: [(&str, &[&str]); 9] = [
     ("game", &["platform", "files", "widgets", "lesson", "board", "teach"]),
     ("timed", &["platform", "files", "widgets", "lesson", "board", "teach"]),
     ("pages", &["platform", "files", "widgets", "lesson", "teach", "game", "timed"]),
+    ("programs", &["platform", "files", "widgets", "teach", "game", "timed", "pages"]),
 ];
 
 /// A path without the crate's name, such as `["game", "bar"]`.
@@ -24,10 +25,8 @@ type Module = Vec<String>;
 #[derive(Default)]
 struct File {
     imports: Vec<Vec<String>>,
-    /// What's outside of its imports and of `on_demand!`.
+    /// What's outside of its imports.
     code: String,
-    /// The name of a download, and the expression that's in it.
-    on_demand: Vec<(String, String)>,
 }
 
 impl File {
@@ -51,21 +50,7 @@ impl File {
             }
         }
         file.imports.iter_mut().for_each(|path| path.retain(|name| name != "self"));
-        let mut rest = &outside[..];
-        while let Some((before, call)) = rest.split_once("on_demand!(") {
-            let mut depth = 1;
-            let end = call.find(|letter| {
-                depth += i32::from(letter == '(') - i32::from(letter == ')');
-                depth == 0
-            });
-            let (inside, after) = call.split_at(end.expect("the call ends"));
-            let (head, body) = inside.split_once("=>").expect("it has an expression");
-            file.on_demand.push((words(head).next().unwrap_or_default().to_owned(), body.to_owned()));
-            file.code += before;
-            rest = after;
-        }
-        file.code += rest;
-        file
+        Self { code: outside, ..file }
     }
 }
 
@@ -112,7 +97,7 @@ impl Page {
         paths.filter_map(|path| self.definition(module, &path)).collect()
     }
 
-    /// These files, and all that they reach without `on_demand!`. A type reaches the files that have its methods.
+    /// These files, and all that they reach. A type reaches the files that have its methods.
     fn reached_from(&self, mut next: Vec<Module>) -> BTreeSet<Module> {
         let mut methods: BTreeMap<Module, Vec<Module>> = BTreeMap::new();
         for (module, file) in &self.0 {
@@ -131,23 +116,15 @@ impl Page {
         seen
     }
 
-    fn main_program(&self) -> BTreeSet<Module> {
-        self.reached_from(vec![Module::new()])
-    }
-
-    fn download(&self, wanted: &str) -> BTreeSet<Module> {
-        let starts = self.0.iter().flat_map(|(module, file)| {
-            let bodies = file.on_demand.iter().filter(|(download, _)| download == wanted);
-            bodies.flat_map(|(_, body)| self.named_in(module, body))
-        });
-        self.reached_from(starts.collect())
+    /// The files that one of the programs reaches.
+    fn program(&self, name: &str) -> BTreeSet<Module> {
+        self.reached_from(vec![vec!["programs".to_owned(), name.to_owned()]])
     }
 }
 
-/// The IDs of the messages in the files that a constant in `i18n.rs` lists.
+/// The IDs of the messages in the files that a constant of `quorum-text` lists.
 fn messages(constant: &str) -> BTreeSet<String> {
-    let (_, code) =
-        sources(&["i18n.rs"]).into_iter().find(|(path, _)| path.starts_with("crates/text")).expect("it's there");
+    let code = std::fs::read_to_string(root().join("crates/text/catalog/src/lib.rs")).expect("it's there");
     let (_, list) = code.split_once(&format!("const {constant}:")).expect("the constant is there");
     let list = list.split("];").next().unwrap_or_default();
     let is_listed = |path: &str| path.strip_prefix("crates/text/catalog/").is_some_and(|path| list.contains(path));
@@ -169,9 +146,8 @@ fn each_part_only_uses_those_in_the_table() {
     let page = Page::read();
     let mut found = BTreeSet::new();
     for (module, file) in page.0.iter().filter(|(module, _)| !module.is_empty()) {
-        let codes = file.on_demand.iter().map(|(_, body)| body).chain([&file.code]);
         let imported = file.imports.iter().filter_map(|path| page.definition(module, path));
-        let others = codes.flat_map(|code| page.named_in(module, code)).chain(imported);
+        let others = page.named_in(module, &file.code).into_iter().chain(imported);
         let parts = others.filter_map(|other| other.into_iter().next()).filter(|part| *part != module[0]);
         found.extend(parts.map(|part| format!("{} uses {part}", module[0])));
     }
@@ -185,30 +161,29 @@ fn each_part_only_uses_those_in_the_table() {
 #[test]
 fn a_game_loads_no_code_of_runs_with_a_clock_or_of_the_tools() {
     let page = Page::read();
-    let main = Vec::from_iter(page.main_program().iter().map(|module| module.join("::")));
+    let main = Vec::from_iter(page.program("play").iter().map(|module| module.join("::")));
     assert!(main.iter().any(|file| file == "game::board::table"), "this test doesn't even find the game's board");
-    // `teach::dialogs` only starts a download.
+    // `teach::dialogs` only lets the full program take over.
     let is_later = |file: &String| {
-        ["timed", "teach::", "game::by_hand"].iter().any(|start| file.starts_with(start)) && file != "teach::dialogs"
+        ["timed", "teach::", "game::by_hand", "files::parsers"].iter().any(|start| file.starts_with(start))
+            && file != "teach::dialogs"
     };
-    assert_none(main.into_iter().filter(is_later).collect(), "only reach these through `on_demand!`");
+    assert_none(
+        main.into_iter().filter(is_later).collect(),
+        "only reach these from `programs/guided.rs` or `programs/full.rs`",
+    );
 }
 
 #[test]
 fn each_message_has_arrived_before_the_code_that_uses_it() {
-    let (page, later) = (Page::read(), messages("LATER_ENGLISH"));
-    let not_first = &messages("TIMED_ENGLISH") | &later;
+    let (page, not_first) = (Page::read(), &messages("TIMED_ENGLISH") | &messages("LATER_ENGLISH"));
     let mut early = Vec::new();
-    for (files, missing, list) in
-        [(page.main_program(), &not_first, "FIRST_ENGLISH"), (page.download("timed"), &later, "TIMED_ENGLISH")]
-    {
-        for module in files {
-            let ids = used(&page.0[&module].code, missing);
-            early.extend(ids.iter().map(|id| format!("{list}: {id}, for {}", module.join("::"))));
-        }
+    for module in page.program("play") {
+        let ids = used(&page.0[&module].code, &not_first);
+        early.extend(ids.iter().map(|id| format!("FIRST_ENGLISH: {id}, for {}", module.join("::"))));
     }
     for (path, code) in sources(&[".rs"]).iter().filter(|(path, _)| path.starts_with("crates/game/rules/src")) {
         early.extend(used(code, &not_first).iter().map(|id| format!("FIRST_ENGLISH: {id}, for {}", name(path))));
     }
-    assert_none(early, "move each message to a file of that list in crates/text/catalog/src/i18n.rs");
+    assert_none(early, "move each message to a file of that list in crates/text/catalog/src/lib.rs");
 }
