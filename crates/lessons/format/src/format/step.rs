@@ -104,8 +104,7 @@ macro_rules! steps {
         #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum StepTask {
             $($(#[doc = $kind_doc])* $kind { $($(#[doc = $field_doc])* $field: $type,)* },)*
-            /// A step that's played on the board. Engines never get one.
-            #[serde(skip)]
+            /// A step that's played on the board.
             Board(Arc<BoardStep>),
         }
 
