@@ -261,7 +261,7 @@ async function timePresses() {
     return performance.now() - start;
   };
   const click = async css => one(css) ? [await press(() => one(css).click())] : [];
-  const hints = await click("[data-action=hint]"), taps = await click(".playfield .move:enabled"), gremlins = [];
+  const hints = await click("[data-action=hint]"), taps = await click(".lanes .move:enabled"), gremlins = [];
   hints.push(...await click("[data-action=hint]"));
   const forward = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
   while (!one("[data-action=next]")) {

@@ -16,7 +16,10 @@ function showFirstScreen(text, language) {
   text.prepend(screen);
   screen.classList.add("first-screen", "unstyled");
   // A game's styles are a file of their own.
-  screen.querySelector("link")?.addEventListener("load", () => screen.classList.remove("unstyled"));
+  screen.querySelector("link")?.addEventListener("load", () => {
+    fitBoard(screen);
+    screen.classList.remove("unstyled");
+  });
 
   // Somebody who waits taps again, so only the last tap counts.
   screen.addEventListener("click", ({ target }) => {
@@ -36,4 +39,19 @@ function showFirstScreen(text, language) {
     // The live page adds its listeners after it has drawn.
     requestAnimationFrame(() => setTimeout(() => liveControl(screen.querySelector("[aria-busy]"))?.click()));
   };
+}
+
+/**
+ * A first screen has its board as it's laid out on a laptop and on a phone. This keeps the one that needs less scaling.
+ * @param {Element} screen
+ */
+function fitBoard(screen) {
+  const room = screen.querySelector(".room");
+  if (!room) return;
+  const boards = /** @type {HTMLElement[]} */ ([...room.children]);
+  /** @type {(board: HTMLElement) => number} */
+  const zoom = ({ style }) => Math.min(room.clientWidth / parseInt(style.width), room.clientHeight / parseInt(style.height));
+  const [best] = boards.sort((a, b) => Math.abs(Math.log(zoom(a))) - Math.abs(Math.log(zoom(b))));
+  best.style.zoom = `${zoom(best)}`;
+  room.replaceChildren(best);
 }

@@ -1216,6 +1216,7 @@ json-view = 没有名为“{ $id }”的视图。可用的视图：{ $known }
 json-protocol = 没有名为“{ $id }”的协议。可用的协议：{ $known }
 json-no-event = “{ $text }”没有以事件名开头。有效的事件：{ $events }
 json-no-kind = 这个协议没有名为“{ $kind }”的消息。可用的消息：{ $kinds }
+check-no-room = 关卡“{ $step }”需要 { $needed } 像素的棋盘；棋盘只有 { $room } 时，学习者就得滚动。请减少服务器或人数。
 check-no-part = 步骤“{ $step }”要隐藏“{ $name }”，但卡片上没有这项内容。请写字段或计时器的名字（小写加连字符），或者“details”“lost”
 json-no-timer = 这个协议没有名为“{ $timer }”的计时器
 json-no-request = “{ $request }”不是这个协议的有效客户端请求
@@ -2408,15 +2409,14 @@ board-did-let-go = 剩下的信全部送达，计时器照常运行。
 board-move-on = { $verb }：{ $thing }
 board-letter = { $from }寄给{ $to }的“{ $words }”
 board-link = { $from }和{ $to }之间的链路
-board-deliver-to = 投递给{ $node }
 board-left = 还剩 { $count } 次
-board-marks = 金色的格子已成定局，绝不能再变。圆圈里的数字是它的轮次或任期。
 board-long-wait = 等到有事发生
 board-skip = 跳到结尾
 board-budget = { $verb ->
         [deliver] 送达
         [drop] 丢弃
         [timeout] 超时
+        [interrupt] 收信时崩溃
         [restart] 重启
         [wipe] 清盘
         [freeze] 冻结
@@ -2429,7 +2429,22 @@ board-budget = { $verb ->
        *[crash] 崩溃
     }还剩 { $count } 次
 board-held = 信件要等你“放手”。
-board-tap-mark = 这些信等你点，其他的自己飞。
+board-tap-mark = 点一封信，把它送到。
+board-time-right = 时间 →
+board-time-down = 时间 ↓
+board-before = 你来之前
+board-second = { $count } 秒
+board-back-to = 回到第 { $number } 步
+board-back-to-start = 回到开局
+board-moves = 操作
+board-moves-of = { $node }的操作
+board-links = 连线
+board-all-of = { $node }的全部信息
+board-moment-lost = “{ $words }”没能送到{ $to }。
+board-moment-arrives = “{ $words }”送到了{ $to }。
+board-moment-changes = 这就是{ $node }的结局。
+board-says-and-crashes = { $node }：“{ $words }”随后它崩溃了。
+board-to-repair = 去修复
 search-not-in-class = 这个网站供班级使用，所以没有编辑器，捣蛋鬼也不会搜索你自己摆出的局面。
 board-says = { $node }：“{ $words }”
 board-label = 棋盘
@@ -2455,7 +2470,6 @@ board-ring-fullest = 个键在最满的服务器上
 board-ring-moved = 次迁移
 board-ring-needless = 其中 { $count } 个白搬了
 board-world = 世界 { $number }
-board-in-both = 在两个世界里同时走
 board-cell-final = 已确定
 board-levels = 关卡
 board-undo = 撤销
@@ -2638,7 +2652,6 @@ board-run-too-large = 这次运行太大了。一次运行最多有 { $max } 步
 
 ## 带走你的收获
 
-takeaway-diagram = 时序图
 takeaway-safety = 为什么
 takeaway-costs = 代价
 takeaway-challenge = 分享
@@ -2659,7 +2672,6 @@ today-route-day = 第 { $day }/{ $days } 天
 today-route-done = 这条路线你已经学完了。
 today-puzzle = 每日一题
 today-puzzle-about = 大家做的都是同一道
-revision-attack = 你的攻击：时序图
 revision-attack-on = 你在“{ $title }”中的攻击
 revision-told-deliver = { $from } 的 { $name } 送达 { $to }。
 revision-told-drop = { $from } 发给 { $to } 的 { $name } 丢失。

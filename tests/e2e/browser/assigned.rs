@@ -14,10 +14,8 @@ use crate::{
 
 const HELP: &str = "[data-action=hint], [data-action=teach], [data-action=by-hand], [data-sandbox]";
 
-/// All that the page says. Where a letter waits depends on the letters that came before it.
-const SLIDE: &str =
-    "[all('.inbox').reduce((text, it) => text.replace(it.textContent, ''), one('.below-bar').textContent),
-    ...all('.envelope').map(it => it.textContent).sort()].join()";
+/// All that the page says.
+const SLIDE: &str = "one('.below-bar').textContent";
 
 /// The lesson that travels in a link.
 fn lesson_in(link: &str) -> Lesson {
@@ -147,7 +145,7 @@ fn a_level_that_was_shared_as_a_link_is_graded_with_that_link(page: &Page) {
 #[browser_test(PHONE.still())]
 fn an_assigned_game_only_has_the_hints_that_its_link_allows(page: &Page) {
     page.go("lessons/invent-raft/?assigned");
-    page.see(".playfield .move");
+    page.see(".lanes .move");
     page.press("PageDown");
     settle(page);
     page.see("[data-action=undo]:disabled");
@@ -171,6 +169,7 @@ fn a_student_cannot_test_a_reason_on_the_page_for_grading(page: &Page) {
     page.go("#/lesson/problems-replicated-log");
     enter_name(page, "Sam");
     page.click("[data-action=give-up]");
+    page.click("[data-action=repair]");
     page.click("[data-choice]");
     page.click("[data-action=hand-in]");
     page.go_to(&field(page, "hand-in-link"));

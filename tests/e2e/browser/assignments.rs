@@ -93,6 +93,7 @@ fn a_student_hands_in_a_rule_without_a_verdict_and_no_address_helps(page: &Page)
         page.see_no(HELP);
     }
     win(page, &key, 0);
+    page.click("[data-action=repair]");
     page.click("[data-rule-answer] [data-choice]");
     page.see("[data-choice][aria-pressed=true]");
     page.see_no("[data-holds], [data-medal]");
@@ -107,7 +108,7 @@ fn a_student_hands_in_a_rule_without_a_verdict_and_no_address_helps(page: &Page)
 fn a_game_is_assigned_and_only_its_key_grades_it(page: &Page) {
     let folder = empty_folder("assignment-of-a-game");
     page.go("lessons/invent-lock/");
-    page.see(".playfield .move");
+    page.see(".lanes .move");
     page.use_menu("teach");
     let (key, link) = assign(page, &folder);
     page.must_be_accessible("an assignment");
@@ -115,12 +116,13 @@ fn a_game_is_assigned_and_only_its_key_grades_it(page: &Page) {
     change_browser(page);
     page.follow(&link);
     begin(page);
-    page.see(".playfield .move");
+    page.see(".lanes .move");
     for (index, step) in key.steps.iter().enumerate().filter(|(index, _)| *index == 2 || *index >= 10) {
         page.click(&format!("[data-go-step={}]", step.id()));
-        page.see(&format!("[data-step={}] .playfield .move", step.id()));
+        page.see(&format!("[data-step={}] .lanes .move", step.id()));
         win(page, &key, index);
         let Some((repair, _)) = step.level().and_then(|level| level.table()) else { continue };
+        page.click("[data-action=repair]");
         for (case, choice) in repair.right_cases().expect("a table").into_iter().enumerate() {
             page.click(&format!("[data-case='{case}'] [data-pick='{choice}']"));
             page.see(&format!("[data-case='{case}'] [aria-pressed=true]"));

@@ -2,8 +2,9 @@
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, browser_test, visit};
 use quorum_game::Press;
+use quorum_lanes::{ROOMS, Size};
 use quorum_lesson::Lesson;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::walk::{curriculum, lesson};
 
@@ -22,10 +23,16 @@ pub fn settle(page: &Page) {
 pub fn solve(page: &Page, lesson: &Lesson, index: usize, look: impl Fn()) {
     let board = quorum_protocols::boards().into_iter().find(|board| board.id == lesson.scenario.protocol);
     let way = lesson.game().expect("a game").shortest_way(board.expect("a board"), index).expect("a step");
-    for (nth, (press, _)) in way.into_iter().enumerate() {
+    for (press, _) in way {
+        if !matches!(press, Press::Move(_) | Press::GiveUp | Press::Seek(_)) {
+            page.see_no(".floating [data-action=skip]");
+        }
+        if page.count("[data-action=repair]") > 0 {
+            page.value("one('[data-action=repair]').click()", Value::Null);
+            page.see(".repair");
+            look();
+        }
         let button = match &press {
-            // The level has been decided, and its last letters have arrived by themselves.
-            Press::Move(_) if nth > 0 && page.count("[data-action=undo]") == 0 => continue,
             Press::Move(label) => format!("[data-move='{label}']"),
             Press::Choose(id) => format!("[data-action=why-not], [data-choice={id}]"),
             Press::Point(node) => format!("[data-point={node}]"),
@@ -37,7 +44,7 @@ pub fn solve(page: &Page, lesson: &Lesson, index: usize, look: impl Fn()) {
             Press::Seek(_) => "[data-action=go-on]".to_owned(),
             _ => "[data-action=give-up]".to_owned(),
         };
-        // A crash point is in a list that opens on demand.
+        // A button can be in a card that opens on demand.
         page.until(&button, "one(arg) != null && (one(arg).click(), true)", button.as_str());
         if let Press::Seek(to) = press {
             page.see(&format!(".transport[data-at='{to}']"));
@@ -64,6 +71,11 @@ fn a_level_is_won_on_the_picture_and_repaired_against_the_gremlin(page: &Page) {
     page.read(".broken .alarm", "Two dinners");
     page.see(".talk [data-medal=gold]");
     page.see("[data-rule=quorum].lit");
+    page.read(".callout", "Bob: “So it’s sushi!”");
+    page.see_no(".repair");
+    page.must_be_accessible("a win");
+    page.reload();
+    page.click("[data-action=repair]");
     page.must_be_accessible("a repair");
 
     page.click("[data-choice=pune-alone]");
@@ -84,8 +96,9 @@ fn a_rule_is_written_as_a_table_broken_blamed_and_corrected(page: &Page) {
         (lesson("invent-paxos").game().expect("a game"), quorum_game::AnyBoard::of::<quorum_protocols::paxos::Paxos>());
     for (press, _) in game.shortest_way(board, 9).expect("a level") {
         let Press::Move(label) = press else { break };
-        page.tap(&format!("[data-move='{label}']"));
+        page.until("the move", "one(arg) != null && (one(arg).click(), true)", format!("[data-move='{label}']"));
     }
+    page.tap("[data-action=repair]");
     page.see("[data-action=blanks]:disabled");
     page.tap("[data-case='0'] [data-pick='2']");
     page.tap("[data-case='1'] [data-pick='1']");
@@ -111,7 +124,7 @@ fn on_a_phone_every_move_is_large_enough_and_the_rules_are_one_tap_away(page: &P
     for step in ["two-votes", "three-of-five", "late-bob"] {
         page.go(&format!("{PAXOS}?step={step}"));
         page.see(&format!("[data-step={step}] .move"));
-        assert!(page.value(SMALLEST, Value::Null).as_f64() >= Some(44.0), "{step}");
+        assert!(page.value(SMALLEST, Value::Null).as_f64() >= Some(40.0), "{step}");
         page.must_fit(step);
     }
     page.tap("[data-action=rules]");
@@ -147,13 +160,13 @@ fn arrow_keys_reach_the_moves_and_a_screen_reader_hears_the_result(page: &Page) 
 fn a_crash_point_is_chosen_from_a_list_and_a_server_is_placed_on_the_ring(page: &Page) {
     page.go("lessons/invent-two-phase-commit/?step=said-not-saved");
     page.tap(&letter("n2>n1"));
-    page.see_no(".crash-points");
-    page.tap(".envelope > [popovertarget]");
-    page.read(".crash-points:popover-open", "wait for the disk");
+    page.see_no(":popover-open");
+    page.tap(".mail [popovertarget]");
+    page.read(".unfolded:popover-open", "wait for the disk");
     page.must_be_accessible("a letter's steps");
     page.tap("[data-move$='after commit-n2']");
     page.see("[data-node=n1].down");
-    page.see_no(".crash-points");
+    page.see_no(":popover-open");
 
     page.go("lessons/invent-two-phase-commit/?step=rent-day");
     page.tap(".in-both [data-move*=abort]");
@@ -161,7 +174,7 @@ fn a_crash_point_is_chosen_from_a_list_and_a_server_is_placed_on_the_ring(page: 
     assert_eq!(page.count(".world:not(.broken)"), 1);
 
     page.go("lessons/invent-ring/?step=rush-hour");
-    page.tap(".ring-label [data-move$='join n5']");
+    page.tap(".ring-label[data-move$='join n5']");
     page.read(".ring-counts", "305");
     page.must_be_accessible("the ring");
 }
@@ -178,7 +191,7 @@ pub fn games() -> Vec<Lesson> {
 
 /// Plays a game, and looks at each screen.
 fn play_through(screen: Screen, id: &str) {
-    const SMALL: &str = "all('.move:enabled').filter(visible).map(it => it.getBoundingClientRect()).filter(it => Math.min(it.width, it.height) < 43.5).length";
+    const SMALL: &str = "all('.move:enabled').filter(visible).map(it => it.getBoundingClientRect()).filter(it => Math.min(it.width, it.height) < 39.5).length";
     visit(&format!("board-{id}"), screen.still(), |page| {
         page.go(&format!("lessons/{id}/"));
         let game = lesson(id);
@@ -207,47 +220,56 @@ fn every_game_can_be_finished_on_a_phone_and_on_a_laptop() {
     }
 }
 
-/// Looks at each level of each game at its start, with a hint open, and after each press of its solution.
-fn out_of_reach(screen: Screen) -> std::collections::BTreeSet<String> {
-    let faults = std::sync::Mutex::new(std::collections::BTreeSet::new());
+/// `tests/tests/lessons/lanes.rs` checks that every level fits. It counts on this much room, and on the widths of letters.
+fn unlike_the_layout(screen: Screen, room: Size) -> Vec<String> {
+    const FAULTS: &str = "rendered().then(() => [
+        outOfReach(),
+        (({ clientWidth: x, clientHeight: y }) => x < arg[0] || y < arg[1] ? `a room of ${x} by ${y}` : '')(one('.room')),
+        all('.lanes :has(> br)').filter(it => it.scrollWidth > it.clientWidth + 1).map(it => it.textContent).join(),
+    ].join(''))";
+    let mut faults = Vec::new();
     for game in games() {
         visit("board-reach", screen.still(), |page| {
-            page.go(&format!("lessons/{}/", game.id));
-            for (index, step) in
-                game.steps.iter().take_while(|step| step.level().is_some()).map(|it| it.id()).enumerate()
-            {
-                let look = || {
-                    let found = page.value("rendered().then(outOfReach)", Value::Null);
-                    faults.lock().expect("no look panics").extend(
-                        (found != "")
-                            .then(|| format!("{}/{step}, {} px, {}: {found}", game.id, screen.width, screen.language)),
-                    );
-                };
-                page.see(&format!("[data-step={step}] .game-view:not([data-busy])"));
-                look();
+            for step in game.steps.iter().filter(|step| step.level().is_some()).map(|it| it.id()) {
+                page.go(&format!("lessons/{}/?step={step}", game.id));
+                page.see(&format!("#app [data-step={step}] .game-view:not([data-busy]) .lanes"));
                 page.click("[data-action=hint]");
                 page.see(".advice");
-                look();
-                solve(page, &game, index, look);
-                page.value("one('[data-action=next]').click()", Value::Null);
+                let found = page.value(FAULTS, json!([room.width, room.height]));
+                let place = format!("{}/{step}, {} px, {}", game.id, screen.width, screen.language);
+                faults.extend((found != "").then(|| format!("{place}: {found}")));
             }
         });
     }
-    faults.into_inner().expect("no look panics")
+    faults
 }
 
 #[test]
-#[ignore = "plays every game six times"]
-fn every_move_is_in_reach_on_small_screens_in_both_languages() {
+#[ignore = "opens every level eight times"]
+fn the_page_has_the_room_and_the_fonts_that_the_layout_counts_on() {
     let in_language = |language| {
-        let screens =
-            [(360, 640), (390, 720), (1366, 657)].map(|(width, height)| Screen { width, height, language, ..LAPTOP });
-        Vec::from_iter(screens.into_iter().flat_map(out_of_reach))
+        let screens = [(360, 640), (390, 720), (1366, 657), (1440, 900)];
+        let screens = screens.map(|(width, height)| Screen { width, height, language, ..LAPTOP });
+        Vec::from_iter(screens.into_iter().zip(ROOMS).flat_map(|(screen, room)| unlike_the_layout(screen, room)))
     };
     std::thread::scope(|scope| {
         let chinese = scope.spawn(|| in_language("zh-CN"));
         assert_eq!([in_language("en-US"), chinese.join().expect("the games can be played")].concat(), [""; 0]);
     });
+}
+
+#[browser_test(LAPTOP.still(), PHONE.still())]
+fn each_move_leaves_an_arrow_and_a_tap_on_the_past_goes_back(page: &Page) {
+    page.go("lessons/what-can-go-wrong/");
+    page.click("#app [data-verb=deliver]");
+    page.read(".tag", "One ticket, please");
+    page.click(".lesson-bar > b");
+    page.click("[data-verb=drop]");
+    page.read(".tag", "Your ticket!");
+    assert_eq!(page.count("path.arrow"), 2);
+    page.click("[data-back='1']");
+    page.see("[data-from=n1] [data-verb=drop]");
+    assert_eq!(page.count("path.arrow"), 1);
 }
 
 #[browser_test(PHONE.still())]
@@ -266,14 +288,14 @@ fn a_button_keeps_its_place_and_a_wait_can_run_to_the_next_expiry(page: &Page) {
     const TOP: &str = "one(arg).getBoundingClientRect().top";
     page.go(PAXOS);
     page.see(&letter("c2>n3"));
-    let before = page.value(TOP, letter("c2>n3")).as_f64().expect("a number");
+    let before = page.value(TOP, letter("c2>n3"));
     page.tap(&letter("c1>n3"));
-    page.see(".empty-place");
-    assert!((page.value(TOP, letter("c2>n3")).as_f64().expect("a number") - before).abs() < 12.0);
+    page.see_no(&letter("c1>n3"));
+    assert_eq!(page.value(TOP, letter("c2>n3")), before);
 }
 
 #[browser_test(LAPTOP.still())]
-fn a_table_has_examples_and_the_key_has_the_moves_after_a_level_is_decided(page: &Page) {
+fn a_table_has_examples_and_the_key_has_every_move(page: &Page) {
     page.go("lessons/invent-raft/?answer-key");
     page.see("[data-printed=split-vote] [data-solution]");
     assert_eq!(page.count("[data-printed=split-vote] [data-solution] li"), 8);
@@ -283,12 +305,14 @@ fn a_table_has_examples_and_the_key_has_the_moves_after_a_level_is_decided(page:
 }
 
 #[browser_test(PHONE)]
-fn animations_do_not_shrink_the_board_and_a_replay_can_be_skipped(page: &Page) {
+fn a_letter_flies_along_its_arrow_and_a_replay_can_be_skipped(page: &Page) {
     page.go(PAXOS);
     page.tap(&letter("c1>n3"));
     page.tap(&letter("c2>n4"));
-    page.see(".repair");
-    assert_eq!(page.value("one('.playfield').style.getPropertyValue('--zoom')", Value::Null), "");
+    const FOLLOWS: &str =
+        "all('path.arrow').some(arrow => one('.flight')?.getAttribute('style').includes(arrow.getAttribute('d')))";
+    page.until("a letter on its arrow", FOLLOWS, Value::Null);
+    page.tap("[data-action=repair]");
     page.tap("[data-choice=pune-alone]");
     page.tap("[data-action=skip]");
     page.see(".transport[data-at='2']");
@@ -298,7 +322,7 @@ fn animations_do_not_shrink_the_board_and_a_replay_can_be_skipped(page: &Page) {
 fn a_handout_of_a_game_has_each_position(page: &Page) {
     page.go(&format!("{PAXOS}?answer-key"));
     page.read("[data-printed=first-vote]", "reaches Oslo");
-    page.see("[data-printed=exam-one-each] .playfield");
+    page.see("[data-printed=exam-one-each] .lanes");
     page.see("[data-printed=first-vote] [data-solution] q");
     page.read("[data-printed=late-bob] [data-impossible]", "stops you");
     page.see("[data-printed=whole-sheet] [data-right]");

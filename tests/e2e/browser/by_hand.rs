@@ -43,12 +43,12 @@ fn a_run_is_kept_captioned_and_shared_as_a_story(page: &Page) {
     page.see(".by-hand[data-at='7'] [data-node=n1].down");
 
     page.click("[name=details]");
-    page.read(".playfield", "commitIndex");
+    page.read(".lanes", "commitIndex");
     page.must_be_accessible("the sandbox by hand");
     page.click("[data-action=share]");
     page.go_to(&(link(page, "link") + "?embed-run"));
     page.read(".by-hand[data-at='6'] .talk", "Oslo <b>falls</b>");
-    page.see_no(".playfield .move");
+    page.see_no(".lanes .move");
 }
 
 #[browser_test(PHONE.still())]
@@ -137,7 +137,7 @@ fn a_run_goes_on_with_the_clock_and_its_captions(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn a_run_that_goes_to_the_clock_and_back_is_the_same_run(page: &Page) {
-    const SHARED: &str = "[one('.by-hand').dataset.at, one('[name=caption]').value, one('.cluster-name').textContent, one('.playfield').textContent, all('.time-slider i').length].join()";
+    const SHARED: &str = "[one('.by-hand').dataset.at, one('[name=caption]').value, one('.cluster-name').textContent, one('.lanes').textContent, all('.time-slider i').length].join()";
     page.go("#/board/figure-8");
     page.see(".by-hand [data-node=n1]");
     let before = page.value(SHARED, Value::Null);

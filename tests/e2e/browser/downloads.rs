@@ -42,7 +42,7 @@ fn no_first_visit_downloads_more_than_its_limit() {
             _ if engine.starts_with("board-") => "game",
             _ => "guided-lesson",
         };
-        visits.push((kind, format!("lessons/{lesson}/"), ".narration, .playfield"));
+        visits.push((kind, format!("lessons/{lesson}/"), ".narration, .lanes"));
     }
     for screen in [PHONE, PHONE.chinese()] {
         for (kind, path, ready) in &visits {

@@ -17,10 +17,10 @@ const SCREENS: [Screen; 3] = [
 ];
 
 /// The text and the box of each part that mustn't move. The live page is drawn out of sight, so `arg` says where to look.
-const PARTS: &str = "all(`${arg} :is(.lesson-bar > b, .seat, .aim, .talk p, [data-move], .key)`)
+const PARTS: &str = "all(`${arg} :is(.lesson-bar > b, .room, .aim, .talk p, .key)`)
     .filter(visible).map(element => {
         const { x, y, width, height } = element.getBoundingClientRect();
-        return [element.dataset.node ?? element.textContent, ...[x, y, width, height].map(Math.round)];
+        return [element.matches('.room') || element.textContent, ...[x, y, width, height].map(Math.round)];
     })";
 
 fn parts(page: &Page, root: &str) -> Value {
@@ -36,10 +36,15 @@ fn the_files_are_copies_of_the_featured_games_as_they_are_now() {
     let games = BTreeSet::from_iter(curriculum.path.iter().chain(&curriculum.invent));
     for game in &games {
         let mut line = String::new();
-        for screen in [LAPTOP, LAPTOP.chinese()] {
-            visit("first-screen-copy", screen.still(), |page| {
+        for (laptop, phone) in [(LAPTOP, PHONE), (LAPTOP.chinese(), PHONE.chinese())] {
+            let mut board = String::new();
+            visit("first-screen-phone", phone.still(), |page| {
                 page.go(&format!("#/lesson/{game}"));
-                line += &page.first_screen();
+                board = page.board();
+            });
+            visit("first-screen-copy", laptop.still(), |page| {
+                page.go(&format!("#/lesson/{game}"));
+                line += &page.first_screen(&board);
             });
         }
         let file = folder.join(game).with_extension("html");
@@ -64,6 +69,18 @@ fn the_program_takes_over_without_moving_anything() {
             assert_eq!(parts(page, "#app"), before);
         });
     }
+}
+
+/// In other windows, the first screen's board is scaled, so its things move a little.
+#[browser_test(LAPTOP.still(), PHONE.still())]
+fn where_the_board_was_copied_its_things_stay_too(page: &Page) {
+    const THINGS: &str = "all(`${arg} :is(.seat, [data-move])`).map(it => JSON.stringify(it.getBoundingClientRect()))";
+    page.go_without_program(LESSON_PAGE);
+    page.see(".first-screen [data-node=n1]");
+    let before = page.value(THINGS, "#static");
+    page.let_program_arrive();
+    page.board();
+    assert_eq!(page.value(THINGS, "#app"), before);
 }
 
 #[browser_test(LAPTOP.still())]

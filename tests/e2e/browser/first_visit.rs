@@ -85,7 +85,7 @@ fn the_games_that_the_start_page_features_have_a_first_screen() {
     for (lesson, screen) in lessons.into_iter().zip(SCREENS.into_iter().cycle()) {
         visit(&format!("first-screen-{lesson}"), screen, |page| {
             page.go_without_program(&format!("lessons/{lesson}/"));
-            page.see(".first-screen .playfield");
+            page.see(".first-screen .lanes");
             let aim = page.text(".first-screen .aim");
             page.let_program_arrive();
             page.read(".aim", &aim);

@@ -22,7 +22,7 @@ fn pips(page: &Page, class: &str) -> Value {
 }
 
 fn open_step(page: &Page, lesson: &Lesson) -> usize {
-    page.see(".screen[data-step] .playfield");
+    page.see(".screen[data-step] .lanes");
     settle(page);
     let id = page.value("one('.screen').dataset.step", "");
     lesson.steps.iter().position(|step| id == step.id()).expect("a step")
@@ -30,11 +30,11 @@ fn open_step(page: &Page, lesson: &Lesson) -> usize {
 
 /// Follows the start page's link, without a reload.
 fn go_home(page: &Page) {
-    page.see("#app .playfield");
+    page.see("#app .lanes");
     if page.count(".screen") > 0 {
         page.click(".lesson-bar a");
     }
-    page.see(".live .playfield");
+    page.see(".live .lanes");
     settle(page);
 }
 
@@ -104,7 +104,7 @@ fn the_page_shows_what_is_stored_after_any_sequence_of_wins_reloads_deletes_and_
             _ => {}
         }
         page.reload();
-        page.see("#app .playfield");
+        page.see("#app .lanes");
         if turn % 2 == 0 || page.count(".screen") > 0 {
             go_home(page);
             page.go(&format!("lessons/{FIRST}/"));

@@ -24,7 +24,7 @@ fn homework_has_no_hints_and_hands_in_a_call_without_judging_it(page: &Page) {
     let wrong = reasons.iter().find(|id| game.is_reason(board, 0, id) == Ok(false)).expect("one");
     page.go(&format!("#/lesson/{SET}"));
     enter_name(page, &name);
-    page.see(".playfield .move");
+    page.see(".lanes .move");
     page.see_no("[data-action=hint]");
     page.press("PageDown");
     settle(page);

@@ -115,7 +115,7 @@ fn must_show(page: &Page, release: &Path, key: &str, text: &str, content: &Value
         ["board", id, edition, ..] => {
             let edition = edition.split(' ').next().expect("a number");
             open_lesson(page, release, id, Some(&edition));
-            page.see(".playfield .move");
+            page.see(".lanes .move");
             let entry = [format!("quorum.board.{id}.{edition} "), text.to_owned()];
             page.value("sessionStorage.setItem(arg[0] + location.href, arg[1])", entry.as_slice());
             page.reload();

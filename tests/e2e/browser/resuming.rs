@@ -238,6 +238,7 @@ fn half_a_table_and_the_last_page_survive_each_way_out(page: &Page) {
     let table = raft.steps.iter().position(|step| step.level().is_some_and(|it| it.table().is_some())).expect("one");
     let mut learner = Learner::new(page, &raft, table);
     learner.win();
+    page.click("[data-action=repair]");
     page.click("[data-case='0'] [data-pick='1']");
     learner.note("a case".to_owned());
     learner.return_by_card();
@@ -301,8 +302,8 @@ fn quick_clicks_on_one_move_all_count_but_not_on_the_button_that_replaces_it(pag
 fn shown_run(page: &Page) -> Value {
     const RUN: &str =
         "[one('[data-action=play] small').textContent, one('[name=caption]').value, one('[name=run-name]').value,
-        one('.playfield').textContent, all('.time-slider i').map(mark => mark.style.getPropertyValue('--at'))]";
-    page.see(".by-hand .playfield [data-node]");
+        one('.lanes').textContent, all('.time-slider i').map(mark => mark.style.getPropertyValue('--at'))]";
+    page.see(".by-hand .lanes [data-node]");
     page.value(RUN, "")
 }
 
@@ -310,7 +311,7 @@ fn shown_run(page: &Page) -> Value {
 fn check_sandbox(id: &str, seed: u32, turns: u32) {
     const KEPT: &str = "Object.keys(localStorage).filter(key => key.startsWith('quorum.run.')).sort().map(key => [key, JSON.parse(JSON.parse(localStorage[key]).json)])";
     const MOVE: &str =
-        "(moves => moves[arg % moves.length].dataset.move)(all('.playfield [data-move]:enabled').filter(visible))";
+        "(moves => moves[arg % moves.length].dataset.move)(all('.lanes [data-move]:enabled').filter(visible))";
     let (mut shared, mut left) = (String::new(), Value::Null);
     visit(&format!("resuming-{id}-{seed}"), LAPTOP.still(), |page| {
         page.go(&format!("#/board/{id}"));

@@ -21,16 +21,9 @@ fn finish(page: &Page, step: &str) {
 }
 
 #[browser_test(PHONE.still().dark())]
-fn a_win_opens_as_a_diagram_and_as_a_challenge_that_gives_nothing_away(page: &Page) {
+fn a_win_opens_as_a_challenge_that_gives_nothing_away(page: &Page) {
     finish(page, "deposed");
     assert!(page.requested().iter().all(|path| !path.contains("revision")));
-    page.click("[data-action=diagram]");
-    page.read(".sequence", "AppendEntries(1, Ada)");
-    page.read(".sequence mark", "Seat 1 is sold twice!");
-    page.see(".holdings .held");
-    page.must_be_accessible("a diagram");
-    page.press("Escape");
-
     page.click("[data-action=challenge]");
     page.read(".dare", "I did it in 4 moves. Can you?");
     page.see_no(".dare .alarm");
@@ -71,8 +64,8 @@ fn the_sheet_grows_and_counts_what_a_booking_costs(page: &Page) {
     page.read(".sequence", "Cork");
     page.must_be_accessible("the costs");
     page.press("Escape");
-    page.click("[data-action=diagram]");
-    page.click("[data-sheet]");
+    page.click("[data-action=lesson-menu]");
+    page.click("[data-action=sheet]");
     page.read("[data-rule=no-op] h3", "when your rule was still wrong");
     page.read("[data-rule=no-op] .storyboard mark", "Leave Ada’s booking unsold");
     page.see_no("[data-rule=commit]");
@@ -162,7 +155,7 @@ fn everything_opens_offline_after_one_visit_to_a_game(page: &Page) {
     first_visit(page, &format!("lessons/{RAFT}/"));
     page.host_is_down(true);
     finish(page, "limbo");
-    for (action, content) in [("diagram", ".sequence"), ("costs", ".costs"), ("challenge", ".dare")] {
+    for (action, content) in [("costs", ".costs"), ("challenge", ".dare")] {
         page.click(&format!("[data-action={action}]"));
         page.see(content);
         page.press("Escape");
@@ -174,7 +167,7 @@ fn everything_opens_offline_after_one_visit_to_a_game(page: &Page) {
     page.click("[data-action=save-png]");
     assert!(page.downloaded_bytes(&folder.join("invent-raft-sheet.png")).starts_with(b"\x89PNG"));
     page.go(&format!("lessons/{RAFT}/?practice&position=20270131-medium"));
-    page.see(".playfield");
+    page.see(".lanes");
     page.go("#/route/exam");
     page.see(".days");
 }

@@ -1,20 +1,20 @@
 // @ts-check
-// Copies the open game's screen, without anything that only fits this window or this host.
+// Copies the open game's screen, without anything that only fits this host.
 
 /** @type {(root: ParentNode, css: string) => HTMLElement[]} */
 const within = (root, css) => [.../** @type {NodeListOf<HTMLElement>} */ (root.querySelectorAll(css))];
 
 /**
  * Returns a `template`.
- * @param {{ root: string, programs: string }} site
+ * @param {{ root: string, programs: string, phone: string }} site `phone` is the board as it's laid out on a phone.
  */
 // oxlint-disable-next-line no-unused-vars -- `first_screen.rs` adds the call.
-function copyScreen({ root, programs }) {
+function copyScreen({ root, programs, phone }) {
   const [live] = within(document, "#app .screen"), copy = /** @type {HTMLElement} */ (live.cloneNode(true));
   copy.append(...within(document, "#app link:has(+ .screen)").map(link => link.cloneNode()));
-  // These are closed, or placed by measuring.
-  for (const element of within(copy, "[popover]:not(#game-rules), .threads, .trips")) element.remove();
-  for (const element of within(copy, ".sky")) element.removeAttribute("style");
+  within(copy, ".room")[0].insertAdjacentHTML("beforeend", phone);
+  // These are closed.
+  for (const element of within(copy, "[popover]:not(#game-rules)")) element.remove();
   for (const element of [copy, ...within(copy, "*")]) {
     element.removeAttribute("popovertarget");
     const href = element.getAttribute("href");

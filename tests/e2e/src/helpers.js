@@ -144,10 +144,10 @@ window.outOfReach = () => {
   const isInside = (a, b) => a.top >= b.top - 1 && a.bottom <= b.bottom + 1 && a.left >= b.left - 1 && a.right <= b.right + 1;
   const isInReach = it => {
     const own = box(it), isOnTop = share => it.contains(document.elementFromPoint(own.x + share * own.width, own.y + own.height / 2));
-    return isInside(own, new DOMRect(0, 0, innerWidth, innerHeight)) && isInside(own, box(it.closest(".playfield") ?? it))
-      && !shown(".bubble span, .alarm, .advice").some(other => !other.contains(it) && overlaps(own, box(other)))
+    return isInside(own, new DOMRect(0, 0, innerWidth, innerHeight)) && isInside(own, box(it.closest(".room") ?? it))
+      && !shown(".bubble, .callout, .alarm, .advice").some(other => !other.contains(it) && overlaps(own, box(other)))
       && (!it.matches("button") || [0.15, 0.5, 0.85].every(isOnTop));
   };
-  const things = shown(".move:enabled, .key:enabled, .dock .choice, .dock button.case, .transport button, .cell:not([data-state=Empty]), .thing");
+  const things = shown(".move:enabled, .key:enabled, .dock .choice, .dock button.case, .transport button, .cell:not([data-state=Empty]), .item");
   return things.filter(it => !isInReach(it)).map(it => it.dataset.move ?? it.dataset.action ?? it.className).join();
 };

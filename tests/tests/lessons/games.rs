@@ -66,15 +66,12 @@ pub fn open(id: &str, step: &str) -> Session {
     reopen(id, Saved { step: step.to_owned(), ..Saved::default() })
 }
 
-/// Makes moves, which have to be possible until the level is decided.
+/// Makes moves, which have to be possible.
 pub fn play(session: &mut Session, moves: &[&str]) -> Screen {
     for label in moves {
         let before = session.screen().saved.moves.len();
         let now = after(session, Press::Move((*label).to_owned())).saved.moves.len();
-        assert!(now > before, "{label}");
-        if now > before + 1 {
-            break;
-        }
+        assert_eq!(now, before + 1, "{label}");
     }
     session.screen()
 }

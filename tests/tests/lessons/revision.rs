@@ -147,7 +147,7 @@ fn an_entry_that_arrived_before_a_write_is_drawn_before_it() {
 #[test]
 fn the_storyboard_of_figure_8_has_the_papers_moments() {
     let trace = win("invent-raft", "figure-8", &[]);
-    let settled = Holdings::settled_rows(&trace.opening, &trace.opening);
+    let settled = Holdings::settled_rows(trace.table_after(trace.start), trace.table_after(trace.start));
     let entry = |it: &Held<'_>| {
         format!("{}{}", it.token.and_then(|it| it.era).unwrap_or(0), ["", "!"][usize::from(it.is_final)])
     };

@@ -95,11 +95,12 @@ pub fn check(path: &Path) -> Result<Outcome> {
         problems.is_empty()
     };
     let mut all_puzzles = Vec::new();
-    check_on_all_cores(&folders, lesson_index.as_ref(), |folder, Findings { problems, puzzles }| {
+    check_on_all_cores(&folders, lesson_index.as_ref(), |folder, Findings { problems, puzzles, warnings }| {
         if report(folder, &problems) {
             println!("{}: every step works and has its text", folder.display());
         }
         puzzle_reports::print(&puzzles, !is_index);
+        warnings.iter().for_each(|warning| println!("  warning: {warning}"));
         all_puzzles.extend(puzzles);
     })?;
     if let Some(lesson_index) = &lesson_index {
@@ -116,6 +117,7 @@ pub fn check(path: &Path) -> Result<Outcome> {
 struct Findings {
     problems: Vec<String>,
     puzzles: Vec<PuzzleReport>,
+    warnings: Vec<String>,
 }
 
 /// Passes each lesson's findings to `report`, in the order of `folders`. Stops at the first lesson that can't be read.
@@ -315,5 +317,5 @@ fn findings(path: &Path, lesson_index: Option<&LessonIndex>) -> Result<Findings>
         None => quorum_dispatch::check_texts(&bundle, &Glossary::parse(GLOSSARY)?),
     };
     let problems = problems.iter().map(|problem| format!("lesson.json: {problem}")).chain(in_texts).collect();
-    Ok(Findings { problems, puzzles })
+    Ok(Findings { problems, puzzles, warnings: crate::level_sizes::warnings(&bundle).unwrap_or_default() })
 }

@@ -18,6 +18,7 @@ mod gradescope;
 mod history_file;
 mod lesson;
 mod lesson_source;
+mod level_sizes;
 mod linearizable;
 mod node;
 mod output;

@@ -38,3 +38,20 @@ fn a_run_on_the_board_has_causes_and_can_lose_a_move() {
     folder.write("run.json", run.replace("invent-raft", "no-such-game"));
     assert!(folder.run("replay run.json", 2).contains("“no-such-game”"));
 }
+
+#[test]
+fn the_check_warns_about_a_level_that_does_not_fit_on_a_phone() {
+    let folder = Folder::new();
+    let game = |servers: u8| {
+        let level = r#"{"id": "lead", "verbs": {"timeout n1": 1}, "goal": [{"when": {"leader": {}}}], "par": null, "blocker": "no-server"}"#;
+        let scenario = format!(r#"{{"protocol": "raft", "servers": {servers}, "clients": 1, "seed": "1"}}"#);
+        format!(
+            r#"{{"format": 1, "id": "crowd", "minutes": 1, "scenario": {scenario}, "steps": [{{"level": {level}}}]}}"#
+        )
+    };
+    folder.write("crowd/en.md", "# Crowd\n\nA test.\n\n## lead\n\n### Lead\n\nNobody leads.\n\n#### Goal\n\nElect a leader.\n\n#### Hint\n\nTry.\n\n#### Then\n\nVotes have to arrive.\n");
+    folder.write("crowd/lesson.json", game(3));
+    assert!(!folder.run("lesson check crowd", 0).contains("warning"));
+    folder.write("crowd/lesson.json", game(9));
+    assert!(folder.run("lesson check crowd", 0).contains("warning: The level “lead” needs a board of"));
+}

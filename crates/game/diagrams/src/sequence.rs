@@ -146,7 +146,7 @@ impl Sequence {
         }
         let (rows, after) = (Vec::from_iter(rows.into_iter().map(|(_, row)| row)), last_table(trace).clone());
         let (lanes, fatal) = (lanes(&rows, &after), fatal.and_then(|step| heights[step].checked_sub(1)));
-        Self { lanes, rows, fatal, is_abridged: false, before: trace.opening.clone(), after }
+        Self { lanes, rows, fatal, is_abridged: false, before: trace.table_after(trace.start).clone(), after }
     }
 }
 
@@ -194,7 +194,7 @@ impl SequenceRow {
 }
 
 fn last_table(trace: &Trace) -> &Table {
-    trace.steps.iter().rev().find_map(|step| step.table.as_ref()).unwrap_or(&trace.opening)
+    trace.steps.iter().rev().find_map(|step| step.table.as_ref()).unwrap_or(trace.table_after(trace.start))
 }
 
 /// If a step's letter is a reply: the index of the step in which the letter that it answers has arrived.

@@ -39,7 +39,7 @@ impl<'a> Moment<'a> {
     pub fn of_attack(trace: &'a Trace, rule: Option<&str>) -> Vec<Self> {
         let Sequence { rows, fatal, lanes, .. } = Sequence::of_attack(trace, rule, 0);
         let ends = Vec::from_iter(rows.iter().skip(1).map(|row| row.step).chain([trace.steps.len()]));
-        let (mut moments, mut stopped, mut before) = (Vec::<Self>::new(), Vec::new(), &trace.opening);
+        let (mut moments, mut stopped, mut before) = (Vec::<Self>::new(), Vec::new(), trace.table_after(trace.start));
         for (index, (row, end)) in rows.into_iter().zip(ends).enumerate() {
             // A fault that lasts from before the level's start has a row too.
             let steps = &trace.steps[row.step.max(trace.start).min(end)..end];

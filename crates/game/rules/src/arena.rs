@@ -10,6 +10,8 @@ mod search;
 mod terms;
 mod tracing;
 
+use std::cell::OnceCell;
+
 use quorum_kernel::{Action, CaseTable, Choice, NodeId, Setting, Text, World, digest};
 use serde::{Deserialize, Serialize};
 
@@ -17,7 +19,8 @@ use self::{journal::Journal, moves::Move, position::Position, search::Search, te
 use crate::{
     NeededRules, Playable,
     format::{Challenge, DeadEnd, Fault},
-    frame::{Frame, Verb},
+    frame::Frame,
+    peaks::Peaks,
     trace::Trace,
 };
 pub use script::Script;
@@ -60,8 +63,10 @@ impl<'a> Setup<'a> {
     }
 }
 
-/// The most deliveries that can be left in a level that counts as decided.
-const FORMALITIES_MAX: usize = 6;
+/// How many random games find a level's peaks.
+const PEAK_GAMES: u32 = 16;
+/// How many moves each of those has at most.
+const PEAK_MOVES: u32 = 12;
 
 /// The board of some protocol.
 #[derive(Clone, Copy, Debug)]
@@ -131,9 +136,6 @@ pub trait Arena {
     /// Searches for the shortest way to the goal after these moves.
     fn solve(&self, moves: &[String]) -> Solution;
 
-    /// The deliveries that win after these moves, if their order makes no difference. Otherwise, it's empty.
-    fn formalities(&self, moves: &[String]) -> Vec<String>;
-
     /// The most of these moves after which the goal can still be reached. `None` if there's no way, or none is known.
     fn last_chance(&self, moves: &[String]) -> Option<usize>;
 
@@ -144,6 +146,9 @@ pub trait Arena {
     /// Everything that happens up to the end of these moves, which can use any verb. A level with a twin has two traces,
     /// and there are none if a move is impossible.
     fn traces(&self, moves: &[String]) -> Vec<Trace>;
+
+    /// The most that the board shows in some random games. A search would be complete, but too slow for opening a level.
+    fn peaks(&self) -> &Peaks;
 
     /// How many of these games are won if each move is drawn from the possible ones.
     fn random_wins(&self, games: u32) -> u32;
@@ -158,6 +163,7 @@ pub trait Arena {
 struct TypedArena<P: Playable> {
     terms: Terms<P>,
     start: Play<P>,
+    peaks: OnceCell<Peaks>,
 }
 
 /// A position, and how it came about.
@@ -248,7 +254,7 @@ impl<P: Playable> TypedArena<P> {
             let Play { position, journal } = set_up("twin", &setup.challenge.twin)?;
             (start.position.twin, start.journal.twin) = (Some(Box::new(position)), Some(Box::new(journal)));
         }
-        Ok(Self { terms, start })
+        Ok(Self { terms, start, peaks: OnceCell::new() })
     }
 
     /// The positions after none, one, two… of these moves, up to the first impossible one.
@@ -277,6 +283,12 @@ impl<P: Playable> TypedArena<P> {
             }
         }
         Some(play)
+    }
+
+    fn random_move(&self, position: &Position<P>, game: u32, turn: u32) -> Option<Move<P>> {
+        let mut moves = moves::possible(position, &self.terms);
+        let drawn = digest(&(game, turn)).checked_rem(moves.len() as u64)?;
+        Some(moves.swap_remove(drawn as usize))
     }
 
     fn judge(&self, position: &Position<P>, moves: Vec<String>) -> Attempt {
@@ -322,15 +334,6 @@ impl<P: Playable> Arena for TypedArena<P> {
         }
     }
 
-    fn formalities(&self, moves: &[String]) -> Vec<String> {
-        let (play, mut search) = (self.after(moves), Search::new(&self.terms));
-        let is_decided = search.always_wins(&play.position, FORMALITIES_MAX);
-        let way = if is_decided { Search::new(&self.terms).from(&play.position).ok().flatten() } else { None };
-        // A shorter way with another verb is the learner's to find.
-        let way = way.filter(|way| way.iter().all(|one| one.verb == Verb::Deliver));
-        play.spell(&way.unwrap_or_default(), &self.terms)
-    }
-
     fn last_chance(&self, moves: &[String]) -> Option<usize> {
         // A search that fails has only seen lost positions, so the next one doesn't have to look at those again.
         let mut search = Search::new(&self.terms);
@@ -343,7 +346,10 @@ impl<P: Playable> Arena for TypedArena<P> {
     }
 
     fn frames(&self, moves: &[String]) -> Option<Vec<Frame>> {
-        self.after_any(moves).map(|play| drawing::frames(&play.position, &play.journal, &self.terms))
+        let Play { position, journal } = self.after_any(moves)?;
+        let mut frames = drawing::frames(&position, &journal, &self.terms);
+        frames.last_mut()?.quiet_ticks = drawing::quiet_ticks(&position, &journal, &self.terms);
+        Some(frames)
     }
 
     fn traces(&self, moves: &[String]) -> Vec<Trace> {
@@ -351,18 +357,37 @@ impl<P: Playable> Arena for TypedArena<P> {
         let twins = self.start.journal.twin.as_deref().zip(journal.twin.as_deref());
         let trace = |(start, end): (&Journal<P>, &Journal<P>)| {
             let world = World::new(position.world.config().clone(), position.world.timing());
-            tracing::trace(world, end, start.actions.len(), position.is_won(&self.terms))
+            tracing::trace(world, end, start, position.is_won(&self.terms))
         };
         [(&self.start.journal, &journal)].into_iter().chain(twins).map(trace).collect()
+    }
+
+    fn peaks(&self) -> &Peaks {
+        self.peaks.get_or_init(|| {
+            let mut peaks = Peaks::default();
+            let mut look_at = |Play { position, journal }: &Play<P>| {
+                drawing::frames(position, journal, &self.terms).iter().for_each(|frame| peaks.add(frame));
+            };
+            look_at(&self.start);
+            // Without a goal, play never ends, and has no peak.
+            for game in (0..PEAK_GAMES).filter(|_| !self.terms.goal.is_empty()) {
+                let mut play = self.start.clone();
+                for turn in 0..PEAK_MOVES {
+                    let Some(one) = self.random_move(&play.position, game, turn) else { break };
+                    play.make(&one, &self.terms);
+                    look_at(&play);
+                }
+            }
+            peaks
+        })
     }
 
     fn random_wins(&self, games: u32) -> u32 {
         let is_won = |game: &u32| {
             let mut position = self.start.position.clone();
             for turn in 0..MOVES_MAX as u32 {
-                let moves = moves::possible(&position, &self.terms);
-                let Some(drawn) = digest(&(game, turn)).checked_rem(moves.len() as u64) else { break };
-                position.play(&moves[drawn as usize], &self.terms, None);
+                let Some(one) = self.random_move(&position, *game, turn) else { break };
+                position.play(&one, &self.terms, None);
             }
             position.is_won(&self.terms)
         };

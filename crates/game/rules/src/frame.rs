@@ -94,8 +94,8 @@ pub struct Frame {
     pub clocks: Vec<(NodeId, i32)>,
     /// The move that led here, as a sentence.
     pub last_move: Option<Text>,
-    /// The letters that have just arrived, in order.
-    pub trips: Vec<Letter>,
+    /// How many steps of the run's [trace](crate::trace::Trace) lead here.
+    pub steps: usize,
     /// What the nodes have just said, in order.
     pub remarks: Vec<Remark>,
     /// See [`Playable::details`](crate::Playable::details).
@@ -109,6 +109,8 @@ pub struct Frame {
 pub struct Letter {
     /// Its name in the labels of moves: `c1>n3 ask#1`.
     pub name: String,
+    /// Its index among the letters of the run's [trace](crate::trace::Trace).
+    pub serial: usize,
     /// Its sender.
     pub from: NodeId,
     /// Its receiver.

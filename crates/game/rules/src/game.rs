@@ -122,8 +122,6 @@ struct OpenStep {
     arena: Rc<dyn Arena>,
     saved: Saved,
     advice: Option<Advice>,
-    /// How many deliveries have followed the learner's last move by themselves, because it had decided the level.
-    formalities: usize,
     /// The server that stops the learner, once they have pointed at it.
     blocker: Option<NodeId>,
     /// The options that were tried, each with whether it has held. A whole sheet that has held has an empty ID.
@@ -148,7 +146,7 @@ impl OpenStep {
         let saved = Saved { step: game.steps[index].id().to_owned(), ..Saved::default() };
         let (tried, picks) = (Vec::new(), Vec::new());
         let (advice, blocker, report, trial) = (None, None, None, None);
-        Ok(Self { index, arena, saved, advice, formalities: 0, blocker, tried, picks, report, shown, trial })
+        Ok(Self { index, arena, saved, advice, blocker, tried, picks, report, shown, trial })
     }
 
     fn looks_like(&self, other: &Self) -> bool {
@@ -260,6 +258,7 @@ impl Session {
             Press::Move(label) => self.make(label),
             Press::Rewind(count) => self.rewind(count),
             Press::Hint => self.hint(),
+            Press::GoOn => self.open.saved.has_gone_on = self.is_won(),
             Press::Demonstrate => self.demonstrate(),
             Press::Seek(to) => self.open.shown.iter_mut().for_each(|(run, at)| *at = to.min(run.moves.len())),
             Press::Generate(order) => self.generate(order),
@@ -314,15 +313,7 @@ impl Session {
             return;
         }
         let moves = [&self.open.saved.moves[..], &[label]].concat();
-        let mut attempt = self.open.arena.attempt(&moves);
-        let is_made = attempt.moves.len() == moves.len();
-        let rest = if is_made && !self.is_graded { self.open.arena.formalities(&attempt.moves) } else { Vec::new() };
-        // A single delivery is no chore, and at least half of a level's moves are the learner's own.
-        if (2..=attempt.moves.len()).contains(&rest.len()) {
-            self.open.formalities = rest.len();
-            attempt = self.open.arena.attempt(&[attempt.moves, rest].concat());
-        }
-        self.set_moves(attempt);
+        self.set_moves(self.open.arena.attempt(&moves));
     }
 
     fn set_moves(&mut self, attempt: Attempt) {
@@ -342,7 +333,10 @@ impl Session {
     fn rewind(&mut self, count: usize) {
         let Saved { mut moves, is_helped, order, writing, tables, .. } = self.open.saved.clone();
         moves.truncate(count);
+        let arena = self.open.arena.clone();
         self.open_step(self.open.index);
+        // It has already found its peaks.
+        self.open.arena = arena;
         self.open.saved.is_helped = is_helped && count > 0;
         self.open.saved.moves = moves;
         self.open.saved.order = order;

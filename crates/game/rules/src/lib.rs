@@ -13,6 +13,7 @@ pub mod frame;
 mod game;
 pub mod generator;
 mod order;
+pub mod peaks;
 mod playable;
 mod sandbox;
 pub mod screen;

@@ -39,11 +39,22 @@ impl Game {
         let mut challenge = Challenge { goal: Vec::new(), ..level.challenge() };
         let last = challenge.start.pop().map(|label| label.strip_suffix('?').unwrap_or(&label).to_owned());
         let arena = self.open(board, &challenge, &level.rules)?;
-        let mut frames = arena.frames(last.as_slice()).unwrap_or_else(|| {
-            let mut frames = arena.frames(&[]).unwrap_or_default();
-            frames.iter_mut().for_each(|frame| frame.last_move = Some(Text::new("board-did-nothing")));
-            frames
-        });
+        let (mut frames, mut traces) = match arena.frames(last.as_slice()) {
+            Some(frames) => (frames, arena.traces(last.as_slice())),
+            None => {
+                let mut frames = arena.frames(&[]).unwrap_or_default();
+                frames.iter_mut().for_each(|frame| frame.last_move = Some(Text::new("board-did-nothing")));
+                (frames, arena.traces(&[]))
+            }
+        };
+        // Here, all moves are the reader's own.
+        for trace in &mut traces {
+            trace.start = 0;
+            trace.steps.iter_mut().fold(0, |moves, step| {
+                step.move_number = moves + usize::from(step.is_move);
+                step.move_number
+            });
+        }
         if let Some(frame) = frames.last_mut().filter(|_| level.verbs.contains_key(Verb::Drop.word())) {
             frame.moves.push(Offer {
                 label: DROP_ALL.to_owned(),
@@ -58,6 +69,8 @@ impl Game {
         Ok(Screen {
             step: 0,
             frames,
+            traces,
+            peaks: arena.peaks().clone(),
             task: Task::Play { miss: None, is_over: false, advice: None },
             par: None,
             rules: self.running_rules(board, level),

@@ -3,7 +3,7 @@
 use quorum_kernel::{NodeId, Text};
 use serde::{Deserialize, Serialize};
 
-use crate::{Order, frame::Frame};
+use crate::{Order, frame::Frame, peaks::Peaks, trace::Trace};
 
 /// Something that a learner presses. A press that doesn't fit the screen does nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,6 +41,8 @@ pub enum Press {
     Rewrite,
     /// Points at the case that's to blame for the run on the board.
     Blame(usize),
+    /// Goes on from a win to its repair.
+    GoOn,
 }
 
 /// Everything that the page shows.
@@ -50,6 +52,10 @@ pub struct Screen {
     pub step: usize,
     /// The board. All frames but the last one are only shown for a moment.
     pub frames: Vec<Frame>,
+    /// The whole run up to the last frame, in each of the level's worlds.
+    pub traces: Vec<Trace>,
+    /// How much room the run's position needs.
+    pub peaks: Peaks,
     /// What the learner is asked.
     pub task: Task,
     /// The fewest moves that win the open level, if it can be won and isn't graded.
@@ -101,6 +107,9 @@ pub struct Saved {
     /// Whether they have seen the gremlin beat the option of the whole sheet that no level has offered.
     #[serde(default)]
     pub has_seen_last_option: bool,
+    /// Whether they have gone on from their win to its repair.
+    #[serde(default)]
+    pub has_gone_on: bool,
 }
 
 /// An [`Advice`] without its words.
@@ -148,6 +157,13 @@ pub enum Stage {
 }
 
 impl Screen {
+    /// Whether a win has the screen to itself. Its repair waits until the learner goes on.
+    pub fn stays_at_win(&self) -> bool {
+        let Saved { has_gone_on, answers, tables, .. } = &self.saved;
+        let has_begun = *has_gone_on || !answers.is_empty() || tables.iter().flatten().any(Option::is_some);
+        matches!(self.task, Task::Repair { .. } | Task::Write { .. } | Task::Rule { .. }) && !has_begun
+    }
+
     /// The moves that *Undo* takes back.
     pub fn moves(&self) -> &[String] {
         if self.saved.writing.stage == Stage::Breaking { &self.saved.writing.moves } else { &self.saved.moves }

@@ -17,8 +17,8 @@ pub struct Trace {
     pub steps: Vec<TraceStep>,
     /// How many of the steps lead to the level's position.
     pub start: usize,
-    /// The board in that position.
-    pub opening: Table,
+    /// The board before the first step.
+    pub first: Table,
     /// Whether the moves reach the level's goal.
     pub is_won: bool,
 }
@@ -36,6 +36,10 @@ pub struct SentLetter {
     pub wording: Wording,
     /// The index of the step that sent it. `None` if its sender did that while it started.
     pub cause: Option<usize>,
+    /// The index of the step in which it has arrived, or was lost.
+    pub end: Option<usize>,
+    /// Whether it waits for a move.
+    pub waits: bool,
 }
 
 /// One of the kernel's actions.
@@ -45,6 +49,8 @@ pub struct TraceStep {
     pub verb: Verb,
     /// Whether a move begins with it. Otherwise, it has followed by itself.
     pub is_move: bool,
+    /// The number of the move that it belongs to, from 1. It's 0 on the way to the level's position.
+    pub move_number: usize,
     /// Where it happens. A letter arrives, or is lost, at its receiver.
     pub place: Place,
     /// The index of that letter.
@@ -57,7 +63,7 @@ pub struct TraceStep {
     pub forced_writes: u32,
     /// What the nodes say.
     pub remarks: Vec<Remark>,
-    /// The board afterwards, if the step is one of the moves' and has changed it.
+    /// The board afterwards, if the step has changed it.
     pub table: Option<Table>,
 }
 
@@ -84,6 +90,11 @@ impl SentLetter {
 }
 
 impl Trace {
+    /// The board after this many steps.
+    pub fn table_after(&self, steps: usize) -> &Table {
+        self.steps[..steps].iter().rev().find_map(|step| step.table.as_ref()).unwrap_or(&self.first)
+    }
+
     /// Whether another run from the same position has all of this one's events, in the same order.
     pub(crate) fn is_part_of(&self, whole: &Self) -> bool {
         let mut others = whole.steps[whole.start..].iter();

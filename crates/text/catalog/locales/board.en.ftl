@@ -38,15 +38,14 @@ board-did-let-go = The remaining letters arrive, and timers run.
 board-move-on = { $verb }: { $thing }
 board-letter = “{ $words }” from { $from } to { $to }
 board-link = the link between { $from } and { $to }
-board-deliver-to = Deliver to { $node }
 board-left = { $count } left
-board-marks = A gold cell is final: it must never change. A number in a circle is its round or term.
 board-long-wait = Wait until something happens
 board-skip = Skip to the end
 board-budget = { $verb ->
         [deliver] Deliveries
         [drop] Drops
         [timeout] Timeouts
+        [interrupt] Crashes on arrival
         [restart] Restarts
         [wipe] Wipes
         [freeze] Freezes
@@ -59,7 +58,22 @@ board-budget = { $verb ->
        *[crash] Crashes
     } left: { $count }
 board-held = Letters wait for “Let go”.
-board-tap-mark = These wait for your tap. Others fly by themselves.
+board-tap-mark = Tap a letter to deliver it.
+board-time-right = Time →
+board-time-down = Time ↓
+board-before = before you came
+board-second = { $count } s
+board-back-to = Go back to move { $number }
+board-back-to-start = Go back to the start
+board-moves = Moves
+board-moves-of = { $node }’s moves
+board-links = Links
+board-all-of = Everything about { $node }
+board-moment-lost = “{ $words }” never reaches { $to }.
+board-moment-arrives = “{ $words }” reaches { $to }.
+board-moment-changes = This is how it ends for { $node }.
+board-says-and-crashes = { $node }: “{ $words }” Then it crashes.
+board-to-repair = Repair it
 search-not-in-class = This site is for a class, so it has no editor, and the gremlin doesn’t search positions of your own.
 board-says = { $node }: “{ $words }”
 
@@ -88,7 +102,6 @@ board-ring-fullest = keys on the fullest server
 board-ring-moved = keys moved in total
 board-ring-needless = { $count } of them for nothing
 board-world = World { $number }
-board-in-both = Moves in both worlds
 board-cell-final = final
 
 ## Levels
@@ -179,7 +192,6 @@ practice-hard = Hard
 
 ## After a win
 
-takeaway-diagram = Diagram
 takeaway-safety = Why?
 takeaway-costs = Costs
 takeaway-challenge = Share
@@ -285,7 +297,6 @@ client-waits = waiting for { $server } to answer “{ $request }”
 
 ## What learners take with them from a game
 
-revision-attack = Your attack, as a sequence diagram
 revision-attack-on = Your attack in “{ $title }”
 revision-told-deliver = { $from }’s { $name } reaches { $to }.
 revision-told-drop = { $from }’s { $name } to { $to } is lost.

@@ -2,6 +2,7 @@
 
 index-no-words = the unit needs a name and a description. Add “{ $id }” and “{ $id }-about” to crates/text/catalog/locales/units.en.ftl
 index-no-track-name = the track needs a name. Add “{ $id }” to crates/text/catalog/locales/units.en.ftl
+check-no-room = The level “{ $step }” needs a board of { $needed } pixels, so learners have to scroll where it has { $room }. Use fewer servers or people.
 check-no-part = the step “{ $step }” hides “{ $name }”, but no card shows that. Name a field or a timer in kebab case, or “details” or “lost”
 check-no-english = en.md: the file is missing. Every lesson needs its English text
 check-student-copy = this is a copy for students, so it has no solutions to check. Check the original instead

@@ -126,6 +126,21 @@ pub fn name(id: &(impl ToString + ?Sized)) -> String {
     own_name(&id).unwrap_or(id)
 }
 
+/// Gives the lesson's names to the nodes that a sentence quotes inside a value, such as “add n4”.
+pub fn with_node_names(sentence: &str) -> String {
+    let parts = sentence.split_inclusive(|letter: char| !letter.is_ascii_alphanumeric()).map(|part| {
+        let (word, rest) =
+            part.split_at(part.find(|letter: char| !letter.is_ascii_alphanumeric()).unwrap_or(part.len()));
+        if word.parse::<quorum_kernel::NodeId>().is_ok() { name(word) + rest } else { part.to_owned() }
+    });
+    parts.collect()
+}
+
+/// An item's label, in the lesson's words if it has any.
+pub fn label(item: &quorum_kernel::inspect::Item) -> String {
+    own_name(&item.value).unwrap_or_else(|| with_node_names(&say(&item.words)))
+}
+
 /// Turns a text into a sentence in the chosen language, or in English if the message is missing there. If English
 /// doesn't have it either, the result is the message's ID in brackets. A missing argument also puts the sentence in
 /// brackets.

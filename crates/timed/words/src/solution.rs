@@ -3,9 +3,9 @@
 use quorum_kernel::Text;
 use quorum_lesson::{Lesson, Move, Step, prose::Prose};
 use quorum_scene::{Answer, Command, Fate, FlightView, Recording, Reply, Scene};
-use quorum_text::{name, say, with_names};
+use quorum_text::{name, say, with_names, with_node_names};
 
-use crate::stage_words::{of_letter, with_node_names};
+use crate::stage_words::of_letter;
 
 /// How a step's solution plays out. Its conditions have no words, so the sentences name the events that they wait for.
 #[derive(Debug, Default)]

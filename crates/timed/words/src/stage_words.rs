@@ -5,7 +5,7 @@ use quorum_kernel::{
     inspect::{Field, FieldValue, Item},
 };
 use quorum_scene::{CardsView, FlightView, NodeView, Scene, TimerView};
-use quorum_text::{kebab_case, known, name, own_name, say};
+use quorum_text::{kebab_case, known, label, own_name, with_node_names};
 
 /// A template's arguments, each with its name.
 pub type Values = Vec<(String, String)>;
@@ -55,16 +55,6 @@ pub fn fill(id: String, values: &[(String, String)]) -> Option<String> {
     (!words.is_empty()).then(|| with_node_names(&words))
 }
 
-/// Gives the lesson's names to the nodes that a sentence quotes inside a value, such as “add n4”.
-pub fn with_node_names(sentence: &str) -> String {
-    let parts = sentence.split_inclusive(|letter: char| !letter.is_ascii_alphanumeric()).map(|part| {
-        let (word, rest) =
-            part.split_at(part.find(|letter: char| !letter.is_ascii_alphanumeric()).unwrap_or(part.len()));
-        if word.parse::<NodeId>().is_ok() { name(word) + rest } else { part.to_owned() }
-    });
-    parts.collect()
-}
-
 /// The timer that's a bar on a node's card, with its label. It's the node's own, or one that another node runs for it,
 /// such as a server's `lease c1.2`. That bar keeps draining while its node is down.
 pub fn card_timer<'a>(scene: &'a Scene, node: &'a NodeView) -> Option<(String, &'a TimerView)> {
@@ -82,11 +72,6 @@ pub fn card_timer<'a>(scene: &'a Scene, node: &'a NodeView) -> Option<(String, &
     // An old leader can still run a timer that its successor has started again.
     let all = scene.nodes.iter().flat_map(|other| &other.timers);
     own.or_else(|| all.filter_map(for_node).max_by_key(|(_, timer)| timer.due_us))
-}
-
-/// An item's label, in the lesson's words if it has any.
-pub fn label(item: &Item) -> String {
-    own_name(&item.value).unwrap_or_else(|| with_node_names(&say(&item.words)))
 }
 
 /// The item that a message carries.

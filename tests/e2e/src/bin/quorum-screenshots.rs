@@ -28,7 +28,7 @@ fn main() {
 fn record_puzzle(folder: &std::path::Path, name: &str, screen: Screen) {
     visit(name, screen, |page| {
         page.go("#/lesson/what-can-go-wrong");
-        page.see(".game-view:not([data-busy]) .envelope");
+        page.see(".game-view:not([data-busy]) .mail");
         let encoded = page.value(include_str!("../record_puzzle.js"), "");
         let gif = STANDARD.decode(encoded.as_str().unwrap_or_default()).unwrap_or_else(|why| panic!("{name}: {why}"));
         let file = folder.join(format!("{name}.gif"));
@@ -52,7 +52,7 @@ fn take_previews(folder: &std::path::Path) {
                 page.type_in("Ada");
                 page.press("Enter");
             }
-            page.see(".scene [data-node], .view-panel, .game-view:not([data-busy]) .playfield");
+            page.see(".scene [data-node], .view-panel, .game-view:not([data-busy]) .lanes");
             page.wait_while("[data-loading]");
             let in_step = "all(arg).every(column => column.dataset.us === one('.screen').dataset.us)";
             page.until("the compared runs", in_step, "[data-run]");

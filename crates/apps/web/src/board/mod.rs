@@ -1,6 +1,7 @@
-//! The only place that draws people, servers and letters. `game::board` and `timed::board` arrange them.
+//! The cast of all boards, and the cards and letters that `timed::board` arranges.
 
 pub mod art;
+mod cast;
 pub mod envelope;
 pub mod motion;
 mod seat;

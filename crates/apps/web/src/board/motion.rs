@@ -5,8 +5,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::{NodeRef, hook, use_effect, use_mut_ref};
 
-const ZOOM_PERCENT_MIN: u32 = 46;
-
 type Point = (i32, i32);
 
 /// Where each waiting letter is, by its name.
@@ -19,7 +17,6 @@ pub fn use_motion(board: &NodeRef) {
     use_effect(move || {
         let arrange = move || {
             if let Some(board) = board.cast::<HtmlElement>().map(Board) {
-                board.fit();
                 board.hold_rows();
                 board.lay_cuts();
                 places.replace_with(|before| board.send_letters(before));
@@ -67,48 +64,8 @@ impl Board {
         (center.0, center.1 + (y - center.1).signum() * (seat.offset_height() / 2 + 6))
     }
 
-    /// Gives a game's letters less room, and then draws everything smaller, until nothing is cut off. It only starts
-    /// over if the board changes its size, so that things don't move back and forth.
-    fn fit(&self) {
-        let Some(before) = self.0.get_attribute("data-fitted-to") else { return };
-        let (style, area) = (self.0.style(), self.0.get_bounding_client_rect());
-        let size = format!("{} {}", (area.width() / 4.0) as i32, (area.height() / 4.0) as i32);
-        if size != before {
-            let _unset = (self.0.set_attribute("data-fitted-to", &size), self.0.set_attribute("data-roomy", ""));
-            let _unset = (style.remove_property("--zoom"), self.0.remove_attribute("data-horizon"));
-        }
-        self.hold_horizon();
-        // Unlike the area that scrolls, this isn't changed by an animation.
-        let parts = || core::iter::successors(self.0.first_element_child(), Element::next_element_sibling);
-        let overflows = || {
-            parts().filter_map(|part| part.dyn_into::<HtmlElement>().ok()).any(|part| {
-                part.offset_top() + part.offset_height() > self.0.client_height() + 1
-                    || part.offset_left() + part.offset_width() > self.0.client_width() + 1
-            })
-        };
-        if overflows() {
-            let _unset = self.0.remove_attribute("data-roomy");
-        }
-        let mut percent = style.get_property_value("--zoom").ok().and_then(|it| it.parse().ok()).unwrap_or(100);
-        while percent > ZOOM_PERCENT_MIN && overflows() {
-            percent -= 3;
-            let _unset = style.set_property("--zoom", &percent.to_string());
-        }
-        if let Some(sky) = self.sky() {
-            let _unset = self.0.set_attribute("data-horizon", &(sky.offset_top() + sky.offset_height()).to_string());
-        }
-    }
-
     fn sky(&self) -> Option<HtmlElement> {
         self.0.query_selector(".sky").ok()??.dyn_into().ok()
-    }
-
-    /// Keeps the sky's lower edge where it was while there's room, so that the servers grow downward and their buttons don't move.
-    fn hold_horizon(&self) {
-        let Some(sky) = self.sky().filter(|sky| sky.parent_element().as_ref() == Some(&self.0)) else { return };
-        let horizon = self.0.get_attribute("data-horizon").and_then(|it| it.parse::<i32>().ok());
-        let held = horizon.map(|horizon| format!("flex:0 9 {}px;min-height:auto", horizon - sky.offset_top()));
-        let _unset = sky.set_attribute("style", &held.unwrap_or_default());
     }
 
     /// A row grows with what its nodes hold. It doesn't shrink again, unless the board changes its size.

@@ -2,10 +2,11 @@
 
 use quorum_game::table::Mood;
 use quorum_kernel::NodeId;
+use quorum_lanes::Expression;
 use quorum_text::name;
 use yew::{Classes, Html, classes, html};
 
-use super::art::{self, Expression};
+use super::art;
 use crate::{files::own_picture, widgets::draw_picture};
 
 /// What keeps a node from working.
@@ -67,8 +68,8 @@ impl Seat {
                 art::person(node, Mood::Waiting)
             }
             None if is_person => art::person(node, mood),
-            None if fault == Some(Fault::Down) => art::server(Expression::Down, false),
-            None => art::server(expression, is_leader),
+            None if fault == Some(Fault::Down) => art::server(node, Expression::Down, false),
+            None => art::server(node, expression, is_leader),
         };
         let (status, fault_class) = match fault {
             None => ("up", None),

@@ -5,8 +5,7 @@ use quorum_kernel::{
     NodeId,
     inspect::{Item, ItemState},
 };
-use quorum_text::say;
-use quorum_timed_words::stage_words::{label, with_node_names};
+use quorum_text::{label, say, with_node_names};
 use yew::{Html, classes, html};
 
 use super::art;

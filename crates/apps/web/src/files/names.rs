@@ -1,14 +1,11 @@
 //! Gives the stage the lesson's names and pictures for nodes and messages.
 
 use quorum_kernel::{Arg, Text};
+use quorum_lanes::picture_key;
 use quorum_text::{name, own_name, set_names};
 use yew::{hook, use_memo};
 
 use super::LessonFiles;
-
-fn picture_key(id: &str) -> String {
-    format!("picture of {id}")
-}
 
 fn stake_key(id: &str) -> String {
     format!("stake {id}")
@@ -67,9 +64,4 @@ pub fn pressed_button(caption: &Text) -> Option<String> {
         ("picture-value", [(_, Arg::Data(id))]) => Some(button_name(id)),
         _ => None,
     }
-}
-
-/// The name of the lesson's picture for a node or a kind of message.
-pub fn own_picture(id: &str) -> Option<String> {
-    own_name(&picture_key(id))
 }

@@ -1,4 +1,4 @@
-//! What's next to the board, or below it on a phone: the checker's advice, the choices, and the buttons.
+//! What's below the board, or next to it during a question: the checker's advice, the choices, and the buttons.
 
 use quorum_game::{
     Difficulty, Press,
@@ -53,6 +53,10 @@ pub fn dock(
             dock.writing(rule, dock.advice(None, *is_over, advice.as_ref()))
         }
         _ if !is_settled && screen.replay.is_none() => (Html::default(), dock.play_buttons(false)),
+        _ if screen.stays_at_win() => {
+            let go_on = main_button("repair", t!("board-to-repair"), press.reform(|()| Press::GoOn));
+            (Html::default(), html! { <>{ again() }{ go_on }</> })
+        }
         Task::Play { miss, is_over, advice } => {
             (dock.advice(miss.as_deref(), *is_over, advice.as_ref()), dock.play_buttons(true))
         }

@@ -3,7 +3,6 @@
 use quorum_game::{
     MOVES_MAX, Opening, Press, Request, Screen,
     format::BoardStep,
-    frame::Frame,
     screen::{RuleView, Saved, Task},
 };
 use quorum_kernel::Text;
@@ -51,16 +50,11 @@ pub async fn play_for_print(files: LessonFiles, with_answers: bool) -> Result<Ve
     Ok(steps)
 }
 
-/// The moves that lead from one screen to the next, each with the words on its letter. One that decides the level is
-/// followed by the remaining deliveries.
-fn move_words(before: &Screen, after: &Screen) -> Vec<(Text, Option<Text>)> {
-    let labels = after.saved.moves.get(before.saved.moves.len()..).unwrap_or_default();
-    let ends = &after.frames[after.frames.len().saturating_sub(labels.len())..];
-    let words = |((label, start), end): ((&String, &Frame), &Frame)| {
-        let letter = start.letters.iter().find(|it| format!("{label} ").contains(&format!(" {} ", it.name)));
-        Some((end.last_move.clone()?, letter.map(|letter| letter.wording.words.clone())))
-    };
-    labels.iter().zip(before.frames.last().into_iter().chain(ends)).zip(ends).filter_map(words).collect()
+/// The move that leads from one screen to the next, with the words on its letter.
+fn move_words(before: &Screen, after: &Screen) -> Option<(Text, Option<Text>)> {
+    let label = format!("{} ", after.saved.moves.get(before.saved.moves.len())?);
+    let letter = before.frames.last()?.letters.iter().find(|it| label.contains(&format!(" {} ", it.name)));
+    Some((after.frames.last()?.last_move.clone()?, letter.map(|letter| letter.wording.words.clone())))
 }
 
 pub fn handout(files: &LessonFiles, steps: &[PrintedStep], with_answers: bool) -> Html {
@@ -73,7 +67,7 @@ pub fn handout(files: &LessonFiles, steps: &[PrintedStep], with_answers: bool) -
             <section data-printed={section.id.clone()}>
                 <h2>{ format!("{}. {}", screen.step + 1, section.title) }</h2>
                 <div class="prose"><p>{ line(&section.body) }</p><p><b>{ line(&section.goal) }</b></p></div>
-                if !is_sheet { <div class="game" inert=true>{ for screen.frames.last().map(still) }</div> }
+                if !is_sheet { <div class="game">{ still(screen) }</div> }
                 if is_level { { for allowed_moves(words) } }
                 if is_level || matches!(screen.task, Task::Exam { .. }) { { rule_list(words) } }
                 <div class="prose">
@@ -87,7 +81,7 @@ pub fn handout(files: &LessonFiles, steps: &[PrintedStep], with_answers: bool) -
         })
     };
     html! {
-        <Styled file="level.css">
+        <Styled file="play.css">
             <>if files.lesson.has_variations() { <p class="prose">{ t!("print-one-variation") }</p> }</>
             <>{ for steps.iter().filter_map(step) }</>
         </Styled>

@@ -8,7 +8,7 @@ use crate::{
     platform::{find, find_all, focused_among, intercept_as, use_listeners, use_stable},
 };
 
-const MOVES: &str = ".playfield .move:enabled, .choice, button.case:enabled";
+const MOVES: &str = ".lanes .move:enabled, .choice, button.case:enabled";
 const ELSEWHERE: &str = "dialog[open], #screen-menu:popover-open, input:focus, select:focus, textarea:focus";
 
 /// What a lecturer's keys need besides the game.

@@ -97,7 +97,6 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
                 set_ended.reform(|()| true)
             };
             let on_next = (layout != Layout::EmbedStep).then_some(on_next);
-            // A diagram leaves out detours, which would improve a student's win for them.
             let on_takeaway = (!session.terms.is_graded).then(|| show.reform(|it| Some(Overlay::Takeaway(it))));
             html! { <GameView files={files.clone()} session={session.clone()} screen={screen.clone()} {on_next} {on_takeaway} /> }
         }
@@ -137,7 +136,7 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
     // The editor has a main part of its own.
     let main = if layout == Layout::Preview { "div" } else { "main" };
     html! {
-        <Styled file="level.css">
+        <Styled file="play.css">
             <div class="screen game" data-layout={layout.name()} data-lesson={files.id.clone()} data-step={step.filter(|_| !has_ended)}
                 data-done={session.screen.as_ref().map(|screen| screen.is_done.to_string())}>
                 { bar.draw(&query) }

@@ -3,9 +3,7 @@
 use quorum_game::{
     Press,
     screen::{RuleView, Stage, Task, Verdict},
-    table::Row,
 };
-use quorum_kernel::NodeId;
 use quorum_lesson::{Lesson, Step, prose::Prose};
 use yew::{Callback, Html, classes, html};
 
@@ -23,49 +21,53 @@ pub fn textbook_name(words: Words<'_>, rule: &RuleView) -> Option<Html> {
     Some(html! { <>{ " " }<span class="textbook">{ line(name) }</span></> })
 }
 
-/// The rules in force. The one that has just decided is lit, and after a win the one that was broken.
-pub fn rule_list(words: Words<'_>) -> Html {
-    let remarks = words.screen.frames.last().map_or(&[][..], |frame| &frame.remarks);
+/// The ID of the rule that a win has broken, if the learner can know it.
+pub fn weak_rule(words: Words<'_>) -> Option<&String> {
     let has_repairs = words.lesson.steps.iter().filter_map(Step::level).any(|level| level.repair.is_some());
     let has_weak_rule = words.lesson.sheet.is_some() && !(words.lesson.is_assigned() && has_repairs);
-    let lit = match &words.screen.task {
+    match &words.screen.task {
         Task::Repair { rule, .. } | Task::Write { rule, .. } | Task::Rule { rule, .. } => Some(rule),
         Task::Sheet { report: Some(report), .. } => words.blamed_rule(report).map(|rule| &rule.id),
         // Such a game has no repair that names the weak rule.
         Task::Won { .. } if has_weak_rule && words.screen.replay.is_none() => {
             words.screen.rules.iter().find(|rule| !rule.is_earned).map(|rule| &rule.id)
         }
-        _ => remarks.iter().find(|remark| remark.is_refusal).or(remarks.last()).map(|remark| &remark.rule),
-    };
+        _ => None,
+    }
+}
+
+/// The rules in force. The one that has just decided is lit, and after a win the one that was broken.
+pub fn rule_list(words: Words<'_>) -> Html {
+    let remarks = words.screen.frames.last().map_or(&[][..], |frame| &frame.remarks);
+    let last = remarks.iter().find(|remark| remark.is_refusal).or(remarks.last());
+    let lit = weak_rule(words).or(last.map(|remark| &remark.rule));
     let is_breaking = words.screen.saved.writing.stage == Stage::Breaking;
     let item = |rule: &RuleView| {
         let class = classes!((lit == Some(&rule.id)).then_some("lit"), rule.is_inherited.then_some("inherited"));
         html! {
             <li key={rule.id.clone()} {class} data-rule={rule.id.clone()}>
                 if rule.is_new { <span class="new">{ t!("board-rule-new") }</span>{ " " } }
-                { sentence(words.sheet(), &rule.id, rule.option.as_deref()) }
+                { sentence(words.sheet(), &rule.id, rule.option.as_deref().or_else(|| broken_option(words, rule))) }
                 { for textbook_name(words, rule) }
                 { for rule.table.filter(|_| is_breaking).and_then(|level| Cases::of(words, level)).map(|it| it.draw(Tap::Nothing)) }
             </li>
         }
     };
-    // In the row of a person's request, gold marks where two quorums overlap, so the legend doesn't apply.
-    let is_request = |row: &Row| row.title.thing.as_ref().is_some_and(|thing| thing.parse::<NodeId>().is_ok());
-    let has_marks = words.screen.frames.last().is_some_and(|frame| {
-        let mut cells = frame.table.columns.iter().flat_map(|column| column.cells.iter().zip(&frame.table.rows));
-        cells.any(|(cell, row)| {
-            cell.is_final && !is_request(row) && cell.token.as_ref().is_some_and(|token| token.era.is_some())
-        })
-    });
     let rules = |is_inherited: bool| words.screen.rules.iter().filter(move |rule| rule.is_inherited == is_inherited);
     html! {
         <ul class="rule-list">
             <>{ for rules(false).map(&item) }</>
             <>if rules(true).next().is_some() { <li class="marks"><label><input type="checkbox" />{ " " }{ t!("board-rules-inherited") }</label></li> }</>
             <>{ for rules(true).map(&item) }</>
-            <>if has_marks { <li class="marks">{ t!("board-marks") }</li> }</>
         </ul>
     }
+}
+
+/// While a win is on the board, the rule that it has broken still has the option that was in force.
+fn broken_option<'a>(words: Words<'a>, rule: &RuleView) -> Option<&'a str> {
+    let game = words.lesson.game().filter(|_| words.screen.stays_at_win())?;
+    let is_its_own = |id: &String| game.option(id).is_some_and(|(own, _)| own.id == rule.id);
+    Some(&words.option(&game.options_at(words.screen.step).into_iter().find(is_its_own)?)?.id)
 }
 
 /// Whether a rule of the finale is in no level, and has no blank. It could give the blanks away, so it comes with the answers.

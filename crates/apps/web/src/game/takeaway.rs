@@ -1,4 +1,4 @@
-//! What a finished level offers besides the next one. Each opens a dialog, whose code is only downloaded then.
+//! What a finished level offers besides the next one. Each opens a dialog.
 
 use quorum_game::{
     Screen,
@@ -11,7 +11,6 @@ use crate::widgets::{draw_icon, on_single_click};
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Takeaway {
-    Diagram,
     Safety,
     Costs,
     Challenge,
@@ -31,7 +30,6 @@ impl Takeaway {
         let has_overlap = revision.is_some_and(|it| it.overlaps.iter().any(|overlap| overlap.level == *step));
         let has_argument = revision.is_some() && lesson.argues_at(screen.step);
         let all = [
-            (Self::Diagram, screen.par.is_some()),
             (Self::Safety, has_overlap || has_argument),
             (Self::Costs, revision.is_some_and(|it| it.costs.iter().any(|operation| operation.level == *step))),
             (Self::Challenge, true),
@@ -41,7 +39,6 @@ impl Takeaway {
 
     pub fn button(self, open: &Callback<Self>) -> Html {
         let (action, icon, words) = match self {
-            Self::Diagram => ("diagram", "bench", t!("takeaway-diagram")),
             Self::Safety => ("why-safe", "shield", t!("takeaway-safety")),
             Self::Costs => ("costs", "timer", t!("takeaway-costs")),
             Self::Challenge => ("challenge", "share", t!("takeaway-challenge")),

@@ -2,13 +2,16 @@
 
 use std::rc::Rc;
 
-use quorum_game::Screen;
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_node_ref, use_state_eq};
+use quorum_game::{Screen, screen::Task};
+use quorum_lesson::Lesson;
+use yew::{
+    Callback, Html, Properties, classes, component, html, use_effect_with, use_memo, use_node_ref, use_state_eq,
+};
 
 use super::{
     GameSession,
     dock::dock,
-    rules::{rule_list, whole_sheet},
+    rules::{rule_list, weak_rule, whole_sheet},
     takeaway::Takeaway,
     talk::talk,
     words::Words,
@@ -52,14 +55,27 @@ pub fn GameView(GameViewProps { files, session, screen, on_next, on_takeaway, is
     use_effect_with(screen.clone(), move |_| browser::keep_in_view(list.get(), ".lit"));
     let is_resumed = Rc::ptr_eq(&*use_memo(screen.step, |_| screen.clone()), screen);
     let sheet = whole_sheet(words, press);
+    // A question about the run needs a column of its own.
+    let asks = matches!(screen.task, Task::Exam { .. } | Task::Reason { .. } | Task::Sheet { .. })
+        || matches!(screen.task, Task::Repair { .. } | Task::Write { .. } | Task::Rule { .. })
+            && !screen.stays_at_win();
+    let weak_rule = weak_rule(words).cloned();
     html! {
-        <div class="game-view" data-whole-sheet={sheet.is_some().then_some("")} data-busy={session.is_busy.then_some("")}>
+        <div class={classes!("game-view", asks.then_some("asking"))} data-place={place(&files.lesson)}
+            data-whole-sheet={sheet.is_some().then_some("")} data-busy={session.is_busy.then_some("")}>
             { talk(words, *is_settled, if *is_teaser { "h2" } else { "h1" }) }
-            <>{ sheet.unwrap_or_else(|| html! { <Board key={screen.step} screen={screen.clone()} press={press.clone()} {on_settled} {is_resumed} /> }) }</>
+            <>{ sheet.unwrap_or_else(|| html! { <Board key={screen.step} screen={screen.clone()} press={press.clone()} {on_settled} {is_resumed} {weak_rule} /> }) }</>
             <>if !is_teaser {
                 <aside ref={rules} id="game-rules" popover="auto" aria-label={t!("board-rules")} tabindex="0"><h2>{ t!("board-rules") }</h2>{ rule_list(words) }</aside>
             }</>
             { dock(words, session, *is_settled, on_next.as_ref(), on_takeaway.as_ref()) }
         </div>
     }
+}
+
+/// A story's props say where it takes place. These are the pictures for which the style sheet has a place.
+fn place(lesson: &Lesson) -> Option<&'static str> {
+    ["shop", "sushi", "key", "coin", "ticket", "pizza"]
+        .into_iter()
+        .find(|prop| lesson.pictures.values().any(|it| it == prop))
 }

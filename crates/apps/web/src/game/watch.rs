@@ -45,8 +45,8 @@ pub fn Watch(WatchProps { level }: &WatchProps) -> Html {
         let call =
             work.first_answer.as_ref().map(|id| html! { <>{ t!("grades-called") }{ " " }{ words.reason(id) }</> });
         html! {
-            <Styled file="level.css">
-                <div class="game watched"><div class="game-view">
+            <Styled file="play.css">
+                <div class="game watched"><div class="game-view asking">
                     <div class="talk"><div><h3 class="aim">{ for words.section().map(|it| line(&it.goal)) }</h3><p>{ for call }</p></div></div>
                     <Board screen={screen.clone()} {press} />
                     <aside aria-label={t!("board-rules")} tabindex="0">{ rule_list(words) }</aside>

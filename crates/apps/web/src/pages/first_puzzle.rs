@@ -60,5 +60,5 @@ fn OpenPuzzle(OpenPuzzleProps { files, on_change }: &OpenPuzzleProps) -> Html {
             </section>
         },
     };
-    html! { <Styled file="level.css" placeholder={waiting(t!("engine-starting"))}>{ content }</Styled> }
+    html! { <Styled file="play.css" placeholder={waiting(t!("engine-starting"))}>{ content }</Styled> }
 }

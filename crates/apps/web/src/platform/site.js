@@ -77,7 +77,7 @@ export const load_full_program = () => site.load("full").then(start => (name, un
 /** @param {string} name */
 export const take_unfinished = name => take(`unfinished ${name}`);
 
-const stage = () => document.querySelector(".scene, .by-hand .playfield");
+const stage = () => document.querySelector(".scene, .by-hand .gameboard");
 const exporter = () => quorumImport(`${site.programs}stage-export.js`);
 export const has_stage = () => stage() !== null;
 /** @param {string} name @param {"png" | "svg"} format */

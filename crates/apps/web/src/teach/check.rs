@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use quorum_game::{Opening, Press, Request, screen::Saved};
 use quorum_kernel::Text;
 use quorum_lesson::{Bundle, Lesson, PuzzleReport, ToolRequest};
 use quorum_protocol_list::{IDS, family_of, listing};
@@ -11,7 +12,7 @@ use yew::{Callback, Html, Properties, component, html};
 use super::{Tools, progress_bar};
 use crate::{
     files::fetch_glossary,
-    platform::{fetch_text, use_task},
+    platform::{board_program::BoardProgram, fetch_text, use_task},
     widgets::{Modal, when_loaded},
 };
 
@@ -29,6 +30,11 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     let reports = use_task(passes, async move {
         if passes { solve(bundle.json.clone()).await } else { std::future::pending().await }
     });
+    let bundle = props.bundle.clone();
+    let misfits = use_task(passes, async move { if passes { misfits(&bundle).await } else { Ok(Vec::new()) } });
+    let misfits =
+        misfits.ready().into_iter().flatten().map(|it| html! { <p class="lost-ink" data-warning="">{ say(it) }</p> });
+    let misfits: Html = misfits.collect();
     let solved = when_loaded(&reports, t!("check-solving"), |reports| {
         html! { <ul class="problems">{ for reports.iter().map(draw_report) }</ul> }
     });
@@ -39,7 +45,7 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
                     { t!("check-result", n = problems.len()) }
                 </p>
                 <ul class="problems">{ for problems.iter().map(|problem| html! { <li>{ problem }</li> }) }</ul>
-                if passes { { solved }{ progress_bar(&reports, None) } }
+                if passes { { misfits.clone() }{ solved }{ progress_bar(&reports, None) } }
             </>
         }
     });
@@ -82,6 +88,18 @@ pub async fn with_code(bundle: &Bundle) -> String {
     }
     bundle.attach(|name| files.iter().find(|(other, _)| other == name)?.1.clone().ok());
     bundle.json
+}
+
+/// A warning for each of a game's levels that doesn't fit on small screens.
+async fn misfits(bundle: &Bundle) -> Result<Vec<Text>, Text> {
+    let (lesson, mut warnings) = (Lesson::parse(&bundle.json).map_err(|fault| fault.text())?, Vec::new());
+    let Some(game) = lesson.game() else { return Ok(warnings) };
+    let program = BoardProgram::start(&lesson.scenario.protocol).await?;
+    program.screen(Request::Open(Box::new(Opening::new(game, Saved::default())))).await?;
+    for index in (0..lesson.steps.len()).filter(|index| lesson.steps[*index].level().is_some()) {
+        warnings.extend(quorum_lanes::misfit(&program.screen(Request::Press(Press::Open(index))).await?));
+    }
+    Ok(warnings)
 }
 
 /// Solves the puzzles of a lesson that passes the check.

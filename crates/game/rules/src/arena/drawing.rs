@@ -28,7 +28,6 @@ pub fn frames<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms: 
     last.buttons = position.seats().flat_map(|seat| buttons(seat, (&all, &offers), position, terms)).collect();
     let shared = terms.permits.iter().enumerate().filter(|(_, it)| it.seat.is_none() && it.verb != Verb::LetGo);
     last.budgets = shared.filter_map(|(index, permit)| Some((permit.verb, position.left(index, terms)?))).collect();
-    last.quiet_ticks = quiet_ticks(position, journal, terms);
     for offer in offers {
         // Verbs such as `crash` and `crash n3` can offer the same move, and it only needs one button.
         match last.moves.iter_mut().find(|other| other.label == offer.label) {
@@ -95,14 +94,14 @@ fn buttons<P: Playable>(
     slots.into_iter().map(|(_, label)| (seat, label.cloned())).collect()
 }
 
-fn quiet_ticks<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> usize {
+pub fn quiet_ticks<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> usize {
     let wait = |position: &Position<P>| moves::possible(position, terms).into_iter().find(|it| it.verb == Verb::Wait);
     let mut next = wait(position).map(|one| (one, position.clone(), journal.clone()));
     for count in 1..=QUIET_TICKS_MAX {
         let Some((one, mut position, mut journal)) = next else { return count - 1 };
         journal.begin(None);
         position.play(&one, terms, Some(&mut journal));
-        if !journal.beat().remarks.is_empty() || !journal.beat().arrived.is_empty() {
+        if !journal.beat().remarks.is_empty() || journal.beat().has_arrival {
             return count;
         }
         next = wait(&position).map(|one| (one, position, journal));
@@ -111,12 +110,14 @@ fn quiet_ticks<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms:
 }
 
 fn frame<P: Playable>(beat: &Beat<P>, position: &Position<P>, journal: &Journal<P>) -> Frame {
-    let (world, letters, events) = match &beat.end {
-        Some((world, letters, events)) => (world, letters, *events),
-        None => (&position.world, &position.letters, journal.events.len()),
+    let (world, letters, steps) = match &beat.end {
+        Some((world, letters, steps)) => (world, letters, *steps),
+        None => (&position.world, &position.letters, journal.actions.len()),
     };
+    let events = journal.actions.get(steps).map_or(journal.events.len(), |(_, before)| *before);
     let letter = |mail: &Mail<P>| Letter {
         name: moves::letter_name(mail, position, journal),
+        serial: mail.serial,
         from: seat_of(world, mail.from),
         to: seat_of(world, mail.to),
         wording: P::wording(world, mail.from, &mail.message),
@@ -136,7 +137,7 @@ fn frame<P: Playable>(beat: &Beat<P>, position: &Position<P>, journal: &Journal<
         cuts: world.members().pairs().into_iter().filter(|(a, b)| a < b && world.is_cut(*a, *b)).collect(),
         clocks: world.members().iter().filter_map(|node| Some((node, gained_ticks(node, journal)?))).collect(),
         last_move: journal.last_move.clone(),
-        trips: beat.arrived.iter().map(letter).filter(|trip| trip.from != trip.to).collect(),
+        steps,
         remarks: last_remarks(&beat.remarks, world),
         details: P::details(world),
         twin: None,

@@ -25,9 +25,9 @@ impl<P: Playable> Mail<P> {
 /// A part of a move that's drawn as one frame.
 #[derive(Clone)]
 pub struct Beat<P: Playable> {
-    pub arrived: Vec<Mail<P>>,
+    pub has_arrival: bool,
     pub remarks: Vec<Remark>,
-    /// The world and the letters at its end, and how many events led there. `None` until the next beat begins.
+    /// The world and the letters at its end, and how many actions led there. `None` until the next beat begins.
     pub end: Option<(World<P>, Vec<Mail<P>>, usize)>,
 }
 
@@ -38,6 +38,10 @@ pub struct Journal<P: Playable> {
     pub events: Vec<TraceEvent<P>>,
     /// Each move as a sentence, with the number of actions before it.
     pub moves: Vec<(usize, Text)>,
+    /// For each letter that was sent, whether it waits for a move.
+    pub waits: Vec<bool>,
+    /// The serial number of each letter that has arrived or was lost, with the index of that action.
+    pub ends: Vec<(usize, usize)>,
     /// The last move as a sentence.
     pub last_move: Option<Text>,
     /// The beats of the last move.
@@ -48,7 +52,7 @@ pub struct Journal<P: Playable> {
 
 impl<P: Playable> Default for Beat<P> {
     fn default() -> Self {
-        Self { arrived: Vec::new(), remarks: Vec::new(), end: None }
+        Self { has_arrival: false, remarks: Vec::new(), end: None }
     }
 }
 
@@ -58,6 +62,8 @@ impl<P: Playable> Default for Journal<P> {
             actions: Vec::new(),
             events: Vec::new(),
             moves: Vec::new(),
+            waits: Vec::new(),
+            ends: Vec::new(),
             last_move: None,
             beats: vec![Beat::default()],
             twin: None,
@@ -81,10 +87,10 @@ impl<P: Playable> Journal<P> {
 
     /// Ends the beat, unless nothing has happened in it.
     pub fn pause(&mut self, world: &World<P>, letters: &[Mail<P>]) {
-        let events = self.events.len();
+        let actions = self.actions.len();
         let beat = self.beat();
-        if !beat.arrived.is_empty() || !beat.remarks.is_empty() {
-            beat.end = Some((world.clone(), letters.to_vec(), events));
+        if beat.has_arrival || !beat.remarks.is_empty() {
+            beat.end = Some((world.clone(), letters.to_vec(), actions));
             self.beats.push(Beat::default());
         }
     }

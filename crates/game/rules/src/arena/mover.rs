@@ -147,7 +147,7 @@ impl<'a, P: Playable> Mover<'a, P> {
 
     /// Tells the properties about the last action, and picks up the letters that it has sent.
     fn absorb(&mut self) {
-        let Self { position, terms, trace, .. } = self;
+        let Self { position, terms, trace, journal } = self;
         for index in &terms.watched {
             (P::properties()[*index].fold)(&mut position.ghosts[*index], &position.world, &trace.happened);
         }
@@ -165,6 +165,7 @@ impl<'a, P: Playable> Mover<'a, P> {
                     let (from, to, message, serial) = (*from, *to, message.clone(), position.sent);
                     position.letters.push(Mail { from, to, message, serial, travels_alone });
                     position.sent += 1;
+                    journal.iter_mut().for_each(|journal| journal.waits.push(!travels_alone));
                 }
                 _ => {}
             }
@@ -178,19 +179,23 @@ impl<'a, P: Playable> Mover<'a, P> {
                 if position.letters.iter().filter(|mail| is_same(mail)).count() > left.count()
                     && let Some(index) = position.letters.iter().rposition(is_same)
                 {
-                    position.letters.remove(index);
+                    let serial = position.letters.remove(index).serial;
+                    journal.iter_mut().for_each(|it| it.ends.push((serial, it.actions.len().saturating_sub(1))));
                 }
             }
         }
     }
 
-    fn arrival(&mut self, index: usize) -> Step<P> {
+    /// Takes the letter that the next action is about.
+    fn take(&mut self, index: usize) -> Mail<P> {
         let mail = self.position.letters.remove(index);
-        let step = mail.delivery();
-        if let Some(journal) = &mut self.journal {
-            journal.beat().arrived.push(mail);
-        }
-        step
+        self.journal.iter_mut().for_each(|journal| journal.ends.push((mail.serial, journal.actions.len())));
+        mail
+    }
+
+    fn arrival(&mut self, index: usize) -> Step<P> {
+        self.journal.iter_mut().for_each(|journal| journal.beat().has_arrival = true);
+        self.take(index).delivery()
     }
 
     fn deliver(&mut self, index: usize) {
@@ -203,7 +208,7 @@ impl<'a, P: Playable> Mover<'a, P> {
         let (letters, own) = (&self.position.letters, &self.position.letters[index]);
         let is_equal = |mail: &Mail<P>| (mail.from, mail.to, &mail.message) == (own.from, own.to, &own.message);
         let first = letters.iter().position(is_equal).filter(|_| self.position.is_queued(own));
-        let Mail { from, to, message, .. } = self.position.letters.remove(first.unwrap_or(index));
+        let Mail { from, to, message, .. } = self.take(first.unwrap_or(index));
         self.apply(&Action::Drop { from, to, message });
     }
 

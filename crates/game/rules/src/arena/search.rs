@@ -7,7 +7,7 @@ use super::{
     position::{Deed, Position},
     terms::Terms,
 };
-use crate::{Playable, frame::Verb};
+use crate::Playable;
 
 /// The most positions in one search. The learner waits for it, so a level has to be this small.
 pub const STATES_MAX: usize = 40_000;
@@ -35,21 +35,6 @@ impl<'a, P: Playable> Search<'a, P> {
 
     pub fn states(&self) -> usize {
         self.seen.len()
-    }
-
-    /// Whether delivering the letters wins in every order, with at most this many moves.
-    pub fn always_wins(&mut self, position: &Position<P>, moves_max: usize) -> bool {
-        let terms = self.terms;
-        // The first position that fails ends the search, so one that's known has passed.
-        if position.is_won(terms) || self.seen.contains(&position.key(terms)) {
-            return true;
-        }
-        let mut deliveries = moves::possible(position, terms);
-        deliveries.retain(|one| one.verb == Verb::Deliver);
-        moves_max > 0
-            && !deliveries.is_empty()
-            && deliveries.iter().all(|one| self.always_wins(&position.after(one, terms), moves_max - 1))
-            && self.seen.insert(position.key(terms))
     }
 
     /// The fewest moves that win from a position. Positions from earlier calls count as lost.

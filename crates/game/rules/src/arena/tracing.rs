@@ -9,13 +9,13 @@ use crate::{
     trace::{SentLetter, Trace, TraceStep},
 };
 
-/// `world` hasn't started. `start` is the number of actions that lead to the level's position.
-pub fn trace<P: Playable>(mut world: World<P>, journal: &Journal<P>, start: usize, is_won: bool) -> Trace {
-    let (mut events, mut mailbag) = (quorum_kernel::Trace::default(), Mailbag::default());
+/// `world` hasn't started. `start` is the journal of the level's position.
+pub fn trace<P: Playable>(mut world: World<P>, journal: &Journal<P>, start: &Journal<P>, is_won: bool) -> Trace {
+    let (mut events, mut letters) = (quorum_kernel::Trace::default(), Vec::new());
     world.start(&mut events);
-    mailbag.add(&world, &events.happened, None);
-    let (mut steps, mut table) = (Vec::new(), P::table(&world, &events.happened));
-    let mut opening = table.clone();
+    add_letters(&mut letters, &world, &events.happened, None);
+    let first = P::table(&world, &events.happened);
+    let (mut steps, mut table) = (Vec::new(), first.clone());
     for (index, (action, earlier)) in journal.actions.iter().enumerate() {
         let before = world.clone();
         let applied = world.apply(action, &mut events);
@@ -23,12 +23,14 @@ pub fn trace<P: Playable>(mut world: World<P>, journal: &Journal<P>, start: usiz
         let happened = &events.happened[..];
         let (verb, place) = deed(action, &world);
         let sentence = journal.moves.iter().rfind(|(first, _)| *first == index).map(|(_, sentence)| sentence);
+        // A crash or a cut can take letters with it too.
+        let is_on_letter = [Verb::Deliver, Verb::Interrupt, Verb::Drop].contains(&verb);
         let mut step = TraceStep {
             verb,
             is_move: sentence.is_some(),
+            move_number: journal.moves[start.moves.len()..].iter().filter(|(first, _)| *first <= index).count(),
             place,
-            // A crash or a cut can take letters with it too.
-            letter: mailbag.take(happened).filter(|_| [Verb::Deliver, Verb::Interrupt, Verb::Drop].contains(&verb)),
+            letter: journal.ends.iter().find(|(_, end)| is_on_letter && *end == index).map(|(serial, _)| *serial),
             request: sentence.filter(|_| verb == Verb::Request).cloned(),
             is_answer: false,
             forced_writes: 0,
@@ -43,17 +45,30 @@ pub fn trace<P: Playable>(mut world: World<P>, journal: &Journal<P>, start: usiz
                 _ => {}
             }
         }
-        mailbag.add(&world, happened, Some(index));
+        add_letters(&mut letters, &world, happened, Some(index));
         let after = P::table(&world, &journal.events[..earlier + happened.len()]);
-        if index < start {
-            opening = after.clone();
-        } else if after != table {
-            step.table = Some(after.clone());
-        }
+        step.table = (after != table).then(|| after.clone());
         table = after;
         steps.push(step);
     }
-    Trace { letters: mailbag.letters, steps, start, opening, is_won }
+    letters.iter_mut().zip(&journal.waits).for_each(|(letter, waits)| letter.waits = *waits);
+    journal.ends.iter().for_each(|(serial, end)| letters[*serial].end = Some(*end));
+    Trace { letters, steps, start: start.actions.len(), first, is_won }
+}
+
+fn add_letters<P: Playable>(
+    letters: &mut Vec<SentLetter>,
+    world: &World<P>,
+    happened: &[TraceEvent<P>],
+    cause: Option<usize>,
+) {
+    for event in happened {
+        if let TraceEvent::Sent { from, to, message } = event {
+            let (kind, wording) = (P::letter(message).to_owned(), P::wording(world, *from, message));
+            let (from, to) = (seat_of(world, *from), seat_of(world, *to));
+            letters.push(SentLetter { from, to, kind, wording, cause, end: None, waits: false });
+        }
+    }
 }
 
 fn deed<P: Playable>(action: &Action<P>, world: &World<P>) -> (Verb, Place) {
@@ -79,44 +94,5 @@ fn deed<P: Playable>(action: &Action<P>, world: &World<P>) -> (Verb, Place) {
         Action::Heal { from, to } => (Verb::Heal, Place::Link(*from.min(to), *from.max(to))),
         // No move duplicates a message.
         Action::Tick | Action::Duplicate { .. } => (Verb::Wait, Place::Network),
-    }
-}
-
-/// The letters so far, and each one's message while it's in flight.
-struct Mailbag<P: Playable> {
-    letters: Vec<SentLetter>,
-    in_flight: Vec<Option<(NodeId, NodeId, P::Message)>>,
-}
-
-impl<P: Playable> Default for Mailbag<P> {
-    fn default() -> Self {
-        Self { letters: Vec::new(), in_flight: Vec::new() }
-    }
-}
-
-impl<P: Playable> Mailbag<P> {
-    fn add(&mut self, world: &World<P>, happened: &[TraceEvent<P>], cause: Option<usize>) {
-        for event in happened {
-            if let TraceEvent::Sent { from, to, message } = event {
-                let (kind, wording) = (P::letter(message).to_owned(), P::wording(world, *from, message));
-                let (sender, receiver) = (seat_of(world, *from), seat_of(world, *to));
-                self.letters.push(SentLetter { from: sender, to: receiver, kind, wording, cause });
-                self.in_flight.push(Some((*from, *to, message.clone())));
-            }
-        }
-    }
-
-    /// Removes the letters that have arrived or were lost. Returns the first one's index.
-    fn take(&mut self, happened: &[TraceEvent<P>]) -> Option<usize> {
-        let mut first = None;
-        for event in happened {
-            if let TraceEvent::Delivered { from, to, message } | TraceEvent::Lost { from, to, message, .. } = event {
-                let is_same = |(a, b, own): &(NodeId, NodeId, P::Message)| (a, b, own) == (from, to, message);
-                let found = self.in_flight.iter().position(|it| it.as_ref().is_some_and(is_same));
-                found.iter().for_each(|index| self.in_flight[*index] = None);
-                first = first.or(found);
-            }
-        }
-        first
     }
 }

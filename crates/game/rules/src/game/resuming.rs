@@ -74,6 +74,9 @@ impl Session {
         if let Some(id) = self.last_option().filter(|_| saved.has_seen_last_option).cloned() {
             self.note_try(&id, false);
         }
+        if saved.has_gone_on {
+            self.handle(Press::GoOn);
+        }
         self.keep_rule(&saved.tables);
         let mut presses = Vec::new();
         for (level, table) in saved.tables.into_iter().enumerate() {

@@ -2,6 +2,7 @@
 
 use super::{OpenStep, Session};
 use crate::{
+    Arena,
     format::{Blocker, BoardStep, Level, RuleOption, Tour},
     frame::Frame,
     screen::{Press, Replay, RuleView, Screen, Stage, Task},
@@ -33,9 +34,22 @@ pub fn screen(session: &Session) -> Screen {
         Task::Exam { .. } => has_held,
     };
     let saved = session.saved(task.advice());
+    let (arena, moves) = run_on_board(session, &task);
+    // Only a tour can have an impossible move, and the check reports that.
+    let (frames, moves) = match arena.frames(moves) {
+        Some(frames) => (frames, moves),
+        None => (arena.frames(&[]).unwrap_or_default(), &[][..]),
+    };
+    let mut traces = arena.traces(moves);
+    // A refusal would give the answer away.
+    if matches!(task, Task::Point { .. }) {
+        traces.iter_mut().flat_map(|trace| &mut trace.steps).for_each(|step| step.remarks.clear());
+    }
     Screen {
         step: *index,
-        frames: frames(session, &task),
+        frames: for_task(frames, session, &task),
+        traces,
+        peaks: arena.peaks().clone(),
         par: session.step().level().and_then(|level| level.par).filter(|_| !session.is_graded),
         rules: rules(session),
         replay,
@@ -46,27 +60,25 @@ pub fn screen(session: &Session) -> Screen {
     }
 }
 
-fn frames(session: &Session, task: &Task) -> Vec<Frame> {
-    let OpenStep { arena, saved, shown, trial, formalities, .. } = &session.open;
-    let is_breaking = saved.writing.stage == Stage::Breaking;
-    let frames = match shown {
-        None if let Some((_, run)) = trial.as_ref().filter(|_| is_breaking) => run.arena.frames(&saved.writing.moves),
-        Some((run, at)) => run.arena.frames(&run.moves[..*at]),
+fn run_on_board<'a>(session: &'a Session, task: &Task) -> (&'a dyn Arena, &'a [String]) {
+    let OpenStep { arena, saved, shown, trial, .. } = &session.open;
+    match (shown, saved.writing.stage) {
+        (Some((run, at)), _) => (&*run.arena, &run.moves[..*at]),
+        (None, Stage::Breaking) if let Some((_, run)) = trial => (&*run.arena, &saved.writing.moves),
         // A call is about the level's start. And the damage of the learner's win isn't that of a rule that holds.
-        None if matches!(task, Task::Reason { .. } | Task::Called { .. }) || saved.writing.stage == Stage::Held => {
-            arena.frames(&[])
+        (None, stage) if matches!(task, Task::Reason { .. } | Task::Called { .. }) || stage == Stage::Held => {
+            (&**arena, &[])
         }
-        None => {
-            let ends = saved.moves.len().saturating_sub(*formalities)..=saved.moves.len();
-            Some(ends.filter_map(|end| arena.frames(&saved.moves[..end])).flatten().collect())
-        }
-    };
-    // Only a tour can have an impossible move, and the check reports that.
-    let mut frames = frames.or_else(|| arena.frames(&[])).unwrap_or_default();
+        (None, _) => (&**arena, &saved.moves),
+    }
+}
+
+/// Removes what the learner mustn't press or read.
+fn for_task(mut frames: Vec<Frame>, session: &Session, task: &Task) -> Vec<Frame> {
+    let is_breaking = session.open.saved.writing.stage == Stage::Breaking;
     if !matches!(task, Task::Play { .. }) && !is_breaking {
         frames.iter_mut().for_each(|frame| (frame.moves, frame.buttons, frame.budgets) = Default::default());
     }
-    // A refusal would give the answer away.
     if matches!(task, Task::Point { .. }) {
         frames.iter_mut().for_each(|frame| frame.remarks.clear());
     }

@@ -13,11 +13,12 @@ use std::path::Path;
 const IN_ROOT: [&str; 6] =
     ["lessons", "www/locales", "www/icon.svg", "www/built/icon.png", "www/built/manifest.json", "www/built/previews"];
 /// The scripts, styles and fonts in the folder of programs. Those in [`FLAT_FOLDERS`] are there too.
-const WITH_PROGRAMS: [&str; 17] = [
+const WITH_PROGRAMS: [&str; 18] = [
     "www/built/offline.js",
     "www/playground/playground.js",
     "www/playground/playground-owners.js",
-    "www/styles/level.css",
+    "www/styles/play.css",
+    "www/styles/lanes.css",
     "www/styles/by-hand.css",
     "www/styles/details.css",
     "www/styles/diagram.css",

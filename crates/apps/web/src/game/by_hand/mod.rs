@@ -152,17 +152,17 @@ fn ByHand(ByHandProps { files, game, first, kept }: &ByHandProps) -> Html {
         Overlay::Share => html! { <ShareRun open={open.clone()} on_frame={set_state(&filmed)} {on_close} /> },
     });
     let board = match ((*filmed).clone().or(screen), problem) {
-        (_, Some(why)) => html! { <div class="playfield" role="alert"><p>{ say(&why) }</p></div> },
-        (Some(screen), None) => html! { <Board {screen} {press} has_details={*has_details} /> },
+        (_, Some(why)) => html! { <div class="gameboard" role="alert"><p>{ say(&why) }</p></div> },
+        (Some(screen), None) => html! { <Board {screen} {press} has_details={*has_details} is_sandbox=true /> },
         (None, None) => {
-            html! { <div class="playfield"><p role="status" data-loading="">{ t!("engine-starting") }</p></div> }
+            html! { <div class="gameboard"><p role="status" data-loading="">{ t!("engine-starting") }</p></div> }
         }
     };
     html! {
-        <Styled file="level.css"><Styled file="sandbox.css"><Styled file="by-hand.css">
+        <Styled file="play.css"><Styled file="sandbox.css"><Styled file="by-hand.css">
             <div class={classes!("screen", "game", "by-hand", filmed.is_some().then_some("filming"))} data-layout={layout.name()} data-at={open.run.at.to_string()}>
                 { bar(&open, is_embedded, &show) }
-                <main class="below-bar"><div class="game-view">
+                <main class="below-bar"><div class="game-view asking">
                     { heading(&open, is_embedded) }
                     <>{ board }</>
                     <>if !is_embedded {

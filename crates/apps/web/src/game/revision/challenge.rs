@@ -31,7 +31,7 @@ pub fn Challenge(ChallengeProps { files, screen }: &ChallengeProps) -> Html {
     let loaded = use_task((), async move {
         let game = own.lesson.game().ok_or_else(|| Text::new("problem-engine"))?;
         let program = BoardProgram::start(&own.lesson.scenario.protocol).await?;
-        let start = program.screen(Request::Open(Box::new(Opening::new(game, saved)))).await?.frames.pop();
+        let start = program.screen(Request::Open(Box::new(Opening::new(game, saved)))).await?;
         Ok((start, own.public_route().await?.href() + &query.suffix()))
     });
     let dare = beat.map_or_else(|| t!("revision-dare-plain"), |count| t!("revision-dare", count = u32::from(count)));
@@ -47,7 +47,7 @@ pub fn Challenge(ChallengeProps { files, screen }: &ChallengeProps) -> Html {
                 <div class="keepsake dare">
                     <h3>{ &dare }</h3>
                     <p>{ for files.prose.section(&screen.saved.step).map(|section| line(&section.goal)) }</p>
-                    <div class="game" inert=true>{ for start.iter().map(still) }</div>
+                    <div class="game">{ still(start) }</div>
                     <small>{ t!("brand") }{ " · " }{ if files.is_hosted() { link } else { &files.prose.title } }</small>
                 </div>
             </>

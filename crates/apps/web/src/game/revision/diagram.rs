@@ -7,22 +7,12 @@ use quorum_game::{
     trace::{SentLetter, Trace},
 };
 use quorum_kernel::{NodeId, Text};
+use quorum_lanes::Expression;
 use quorum_text::{name, say};
 use yew::{Html, classes, html};
 
-use crate::{
-    board::art::{self, Expression},
-    game::board::exhibits::exhibit,
-    widgets::draw_picture,
-};
-
-/// The most rows that a diagram should have. That's about three screens.
-const ROWS_MAX: usize = 40;
-
-/// A win, with [one diagram](Sequence::of_attack) for each world.
-pub fn attack(traces: &[Trace], goal: &Html, rule: Option<&str>) -> Html {
-    each_world(traces, &|trace| draw(&Sequence::of_attack(trace, rule, ROWS_MAX), goal))
-}
+use super::exhibits::exhibit;
+use crate::{board::art, widgets::draw_picture};
 
 pub fn each_world(traces: &[Trace], draw: &dyn Fn(&Trace) -> Html) -> Html {
     let world = |(number, trace): (u32, &Trace)| {
@@ -66,7 +56,7 @@ fn holder(node: NodeId, table: &Table, settled: &[u32], is_first: bool) -> Html 
 }
 
 pub fn portrait(node: NodeId, mood: Mood) -> Html {
-    if node.is_client() { art::person(node, mood) } else { art::server(Expression::Calm, false) }
+    if node.is_client() { art::person(node, mood) } else { art::server(node, Expression::Calm, false) }
 }
 
 pub fn holdings(Holdings { is_leader, badge, exhibits, values }: &Holdings<'_>) -> Html {

@@ -1,12 +1,13 @@
 //! Two groups of servers that always share one. Learners can try other groups.
 
-use quorum_kernel::Arg;
+use quorum_kernel::{Arg, NodeId};
+use quorum_lanes::Expression;
 use quorum_lesson::{Overlap, prose::plain};
 use quorum_text::name;
 use yew::{Html, Properties, classes, component, html, use_state};
 
 use crate::{
-    board::art::{self, Expression},
+    board::art,
     files::LessonFiles,
     game::words::{line, revision_note},
     platform::use_translation,
@@ -33,9 +34,9 @@ pub fn Groups(GroupsProps { files, overlap }: &GroupsProps) -> Html {
     let (mut sizes, mut shared) = ([0; 2], Vec::<Arg>::new());
     for (at, id) in servers.iter().enumerate() {
         let (region, name) = (usize::from(is_member(at, 0)) + 2 * usize::from(is_member(at, 1)), name(*id));
-        let expression = if region == 3 { Expression::Refusing } else { Expression::Calm };
+        let expression = if region == 3 { Expression::Cross } else { Expression::Calm };
         regions[region]
-            .push(html! { <span key={(*id).clone()}>{ art::server(expression, false) }<b>{ &name }</b></span> });
+            .push(html! { <span key={(*id).clone()}>{ art::server(id.parse().unwrap_or(NodeId::server(1)), expression, false) }<b>{ &name }</b></span> });
         if region == 3 {
             shared.push(name.as_str().into());
         }

@@ -14,7 +14,7 @@ use yew::{Html, classes, html};
 use super::diagram::{damage, each_world, event_words, holdings, letter_name, portrait};
 
 pub fn attack(traces: &[Trace], goal: &Html, rule: &str) -> Html {
-    each_world(traces, &|trace| draw(&trace.opening, &Moment::of_attack(trace, Some(rule)), goal))
+    each_world(traces, &|trace| draw(trace.table_after(trace.start), &Moment::of_attack(trace, Some(rule)), goal))
 }
 
 fn draw(opening: &Table, moments: &[Moment<'_>], goal: &Html) -> Html {

@@ -8,8 +8,7 @@ use quorum_lesson::{
 };
 use quorum_protocol_list::listing;
 use quorum_scene::Scenario;
-use quorum_text::{known, name, say, with_names};
-use quorum_timed_words::stage_words::with_node_names;
+use quorum_text::{known, name, say, with_names, with_node_names};
 use serde_json::{Value, json};
 
 use super::{draft::Draft, markdown::Spot};

@@ -9,8 +9,8 @@ use quorum_kernel::{
     inspect::{self, Arrangement, Item, Picture, Slot},
 };
 use quorum_scene::{CardsView, NodeStatus, NodeView, Scene, TaskView};
-use quorum_text::say;
-use quorum_timed_words::stage_words::{Values, card_timer, fill, of_field, with_node_names};
+use quorum_text::{say, with_node_names};
+use quorum_timed_words::stage_words::{Values, card_timer, fill, of_field};
 use yew::html;
 
 use super::drain::{Drain, Period};

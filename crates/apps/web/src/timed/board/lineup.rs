@@ -2,12 +2,13 @@
 
 use quorum_game::table::Mood;
 use quorum_kernel::NodeId;
+use quorum_lanes::Expression;
 use quorum_scene::NodeStatus;
 use yew::{Classes, Html, html};
 
 use super::{FloorProps, PlacedMove, stakes::is_broken};
 use crate::{
-    board::{Fault, Seat, art::Expression},
+    board::{Fault, Seat},
     timed::run::node_of,
 };
 

@@ -5,6 +5,7 @@ use quorum_kernel::{
     Arg, NodeId,
     inspect::{FieldValue, Icon, Slot},
 };
+use quorum_lanes::Expression;
 use quorum_scene::{NodeStatus, NodeView, Scene, TaskView};
 use quorum_text::name;
 use web_sys::HtmlElement;
@@ -18,7 +19,7 @@ use super::{
     stakes::{draw_stake, is_broken},
 };
 use crate::{
-    board::{Fault, Seat, Shelf, art::Expression},
+    board::{Fault, Seat, Shelf},
     files::stake_name,
     platform::Point,
     timed::run::{field_text, node_of, task_of},

@@ -2,8 +2,7 @@
 
 use quorum_kernel::{Text, joined_ids};
 use quorum_scene::{EffectView, RuleView, SourceLine};
-use quorum_text::say;
-use quorum_timed_words::stage_words::with_node_names;
+use quorum_text::{say, with_node_names};
 use web_sys::Element;
 use yew::{Callback, Html, classes, component, html, use_effect_with, use_node_ref, use_state_eq};
 

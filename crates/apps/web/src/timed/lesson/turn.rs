@@ -1,8 +1,7 @@
 //! The question of a `turn` step: what has arrived, the node's state, and the ways to react.
 
 use quorum_lesson::{Turn, TurnAnswer, TurnLine, prose::Question};
-use quorum_text::say;
-use quorum_timed_words::stage_words::with_node_names;
+use quorum_text::{say, with_node_names};
 use yew::{Html, html};
 
 use crate::{lesson::ProseRenderer, timed::run::field_list};

@@ -3,8 +3,7 @@
 use quorum_kernel::inspect::Picture;
 use quorum_lesson::BoardRun;
 use quorum_scene::Command;
-use quorum_text::say;
-use quorum_timed_words::stage_words::label;
+use quorum_text::{label, say};
 use yew::{Html, InputEvent, html};
 
 use super::{

@@ -3,8 +3,7 @@
 use std::rc::Rc;
 
 use quorum_scene::{Command, NodeStatus, NodeView, Scenario, Scene};
-use quorum_text::{name, say};
-use quorum_timed_words::stage_words::with_node_names;
+use quorum_text::{name, say, with_node_names};
 use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_memo, use_state_eq};
 
 use super::use_cards;

@@ -8,8 +8,8 @@ use quorum_lesson::{
     prose::{Block, Choice, Inline, Prose, Section},
 };
 use quorum_scene::{Caption, Fate, FlightView, LessonView, PuzzleOutcome, PuzzleView, Scene, TaskView};
-use quorum_text::say;
-use quorum_timed_words::stage_words::{of_letter, with_node_names};
+use quorum_text::{say, with_node_names};
+use quorum_timed_words::stage_words::of_letter;
 
 use crate::{
     files::pressed_button,

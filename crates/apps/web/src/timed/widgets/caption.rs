@@ -4,8 +4,7 @@ use std::rc::Rc;
 
 use quorum_kernel::Text;
 use quorum_scene::{Caption, Scene};
-use quorum_text::say;
-use quorum_timed_words::stage_words::with_node_names;
+use quorum_text::{say, with_node_names};
 use yew::{Callback, Html, Properties, component, html, use_mut_ref};
 
 use crate::files::pressed_button;

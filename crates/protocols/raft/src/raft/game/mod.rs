@@ -177,6 +177,14 @@ fn reaction(event: &Event<'_, Raft>, from: NodeId, node: NodeId, message: &Messa
     let disk = event.after.node(node).disk;
     let outdated = |old: Term| Remark::refuses(node, "stale", text!("raft-board-outdated", old, term = disk.term));
     match (message, answer) {
+        (Message::RequestVote(request), Some(Message::Vote(vote)))
+            if vote.granted
+                && let Some(own) = disk.log.term_at(disk.log.last_index())
+                && (1..request.last.term).contains(&own) =>
+        {
+            let words = text!("raft-board-votes-for-newer", candidate = from, term = request.last.term, own);
+            Some(Remark::says(node, "log", words))
+        }
         (_, Some(Message::Vote(vote))) if vote.granted => {
             Some(Remark::says(node, "elect", text!("raft-board-votes", candidate = from)))
         }
@@ -251,6 +259,12 @@ fn comment(Event { before, after, happened }: &Event<'_, Raft>, node: NodeId, no
             Remark::refuses(node, "log", text!("raft-board-is-longer"))
         }
         Note::RefusedVote { .. } => Remark::refuses(node, "log", text!("raft-board-is-refused")),
+        Note::Committed { index, .. }
+            if let disk = after.node(node).disk
+                && let Some(old) = disk.log.term_at(*index).filter(|term| *term < disk.term) =>
+        {
+            Remark::says(node, "commit", text!("raft-board-commits-old", seat = index, old))
+        }
         Note::Committed { index, .. } => Remark::says(node, "commit", text!("raft-board-commits", seat = index)),
         _ => return None,
     })

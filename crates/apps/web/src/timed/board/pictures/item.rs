@@ -1,8 +1,7 @@
 //! A value, with the same icon, name and color wherever it is.
 
 use quorum_kernel::inspect::{Item, ItemState};
-use quorum_text::{own_name, say};
-use quorum_timed_words::stage_words::label;
+use quorum_text::{label, own_name, say};
 use yew::{Html, classes, html};
 
 use crate::{

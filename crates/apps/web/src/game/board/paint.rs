@@ -1,0 +1,136 @@
+//! Turns a layout into elements. It decides nothing: places and sizes are the layout's, and looks are in `lanes.css`.
+
+use quorum_game::table::Lease;
+use quorum_lanes::{Action, Color, Content, Piece, Stroke};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::{
+    Callback, Classes, Html, TargetCast, html,
+    virtual_dom::{VNode, VTag},
+};
+
+use crate::{
+    board::art,
+    widgets::{draw_picture, on_repeatable_click},
+};
+
+pub fn paint(layout: &Piece, press: &Callback<quorum_game::Press>) -> Html {
+    Painter { press, cards: 0.into() }.piece(layout, 0, false)
+}
+
+struct Painter<'a> {
+    press: &'a Callback<quorum_game::Press>,
+    /// How many cards have been painted. Each needs an ID.
+    cards: std::cell::Cell<u32>,
+}
+
+impl Painter<'_> {
+    /// A piece `is_inside` one that already has a label.
+    fn piece(&self, piece: &Piece, index: usize, is_inside: bool) -> Html {
+        let (is_group, label) = (piece.has("seat"), piece.label.clone().filter(|_| !is_inside));
+        let is_inside = is_inside || label.is_some() && !is_group;
+        let parts = piece.parts.iter().enumerate().map(|(index, part)| self.piece(part, index, is_inside));
+        let content = html! { <><>{ self.content(&piece.content) }</><>{ for parts }</></> };
+        let (class, style) = (classes(&piece.kinds, piece.color, piece.delay), style(piece));
+        let key = piece.key.clone().unwrap_or_else(|| format!("{index} {:?}", piece.kinds.first()));
+        let (element, card) = match &piece.action {
+            None => {
+                let role = label.as_ref().map(|_| if is_group { "group" } else { "img" });
+                (html! { <span {class} {style} {role} aria-label={label}>{ content }</span> }, None)
+            }
+            Some(Action::Press(press, times)) => {
+                let (press, times, game) = (press.clone(), *times, self.press.clone());
+                let emit = Callback::from(move |()| (0..times).for_each(|_| game.emit(press.clone())));
+                let onclick = on_repeatable_click(key.clone(), emit);
+                (
+                    html! { <button {class} {style} title={label.clone()} aria-label={label} disabled={times == 0} {onclick}>{ content }</button> },
+                    None,
+                )
+            }
+            Some(Action::Unfold(card)) => {
+                let id = format!("card-{}", self.cards.replace(self.cards.get() + 1));
+                let button = html! { <button {class} {style} title={label.clone()} aria-label={label} popovertarget={id.clone()}>{ content }</button> };
+                // A move changes what the card is about.
+                let close = |event: yew::MouseEvent| {
+                    let button = event.target_dyn_into::<Element>().and_then(|it| it.closest("button").ok()?);
+                    let card = button.and_then(|it| it.closest("[popover]").ok()?);
+                    drop(card.map(|card| card.unchecked_into::<HtmlElement>().hide_popover()));
+                };
+                (
+                    button,
+                    Some(
+                        html! { <span {id} class="unfolded" popover="auto" onclick={close}>{ self.piece(card, 0, false) }</span> },
+                    ),
+                )
+            }
+        };
+        html! { <key={key}>{ with_facts(element, piece) }{ card }</> }
+    }
+
+    fn content(&self, content: &Content) -> Html {
+        match content {
+            Content::Nothing | Content::Dial(_) => Html::default(),
+            Content::Lines(lines, _) => lines.iter().map(|line| html! { <>{ line }<br /></> }).collect(),
+            Content::Picture(name) => draw_picture(name),
+            Content::Verb(verb) => art::verb(*verb),
+            Content::Figure(figure) => art::figure(*figure),
+            Content::Face(node) => art::face(*node),
+            Content::Strokes(strokes, flight) => {
+                let line = |Stroke { key, kinds, color, path, delay, .. }: &Stroke| {
+                    let length = kinds.contains(&"arrow").then_some("1");
+                    html! { <path key={key.clone()} class={classes(kinds, Some(*color), *delay)} style={delay.map(late)} d={path.clone()} pathLength={length} /> }
+                };
+                let flying = |stroke: &Stroke| {
+                    let style = format!("offset-path:path('{}');{}", stroke.path, late(stroke.delay?));
+                    Some(
+                        html! { <span key={stroke.key.clone()} class="flight" {style}>{ self.piece(stroke.cargo.as_ref()?, 0, true) }</span> },
+                    )
+                };
+                html! {
+                    <span style={format!("--flight:{flight}ms")} aria-hidden="true">
+                        <svg>{ for strokes.iter().map(line) }</svg><>{ for strokes.iter().filter_map(flying) }</>
+                    </span>
+                }
+            }
+        }
+    }
+}
+
+fn late(delay: i32) -> String {
+    format!("--delay:{delay}ms")
+}
+
+fn classes(kinds: &[&'static str], color: Option<Color>, delay: Option<i32>) -> Classes {
+    let color = color.map(|color| match color {
+        Color::Era(era) => format!("hue-{}", (era - 1) % 6 + 1),
+        Color::Server(number) => format!("hue-{}", (number - 1) % 9 + 1),
+        Color::Person(number) => format!("shirt-{}", (number - 1) % 3 + 1),
+        Color::Plain => "no-hue".to_owned(),
+    });
+    yew::classes!(kinds.to_vec(), color, delay.map(|_| "fresh"))
+}
+
+fn style(piece: &Piece) -> String {
+    let area = piece.area;
+    let own = match piece.content {
+        Content::Lines(_, font) => {
+            format!(
+                "font:600 {}px/{}px var(--{}-font);",
+                font.size,
+                font.line_height(),
+                if font.is_hand { "hand" } else { "lesson" }
+            )
+        }
+        Content::Dial(Some(Lease { left, of })) => format!("--left:{left};--of:{of};"),
+        _ => String::new(),
+    };
+    let delay = piece.delay.map(late).unwrap_or_default();
+    format!("left:{}px;top:{}px;width:{}px;height:{}px;{own}{delay}", area.x, area.y, area.width, area.height)
+}
+
+fn with_facts(element: Html, piece: &Piece) -> Html {
+    let VNode::VTag(tag) = element else { return element };
+    let mut tag: VTag = std::rc::Rc::unwrap_or_clone(tag);
+    piece.facts.iter().for_each(|(name, value)| tag.add_attribute(name, value.clone()));
+    tag.into()
+}

@@ -1,0 +1,139 @@
+//! The few moments that explain a win. They're found from the run's causes and rules, so any route gets its own.
+
+use quorum_game::{
+    frame::{Place, Verb},
+    trace::Trace,
+};
+use quorum_kernel::{CompactSort, Text};
+use quorum_text::say;
+
+use crate::{
+    events::{Change, Event, Weight},
+    subject::first_sentence,
+};
+
+/// The most moments that a win has.
+pub const MOMENTS_MAX: usize = 4;
+
+/// A step that a win circles.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Moment {
+    /// Its index in the trace.
+    pub step: usize,
+    /// What happens there, in one sentence.
+    pub caption: String,
+}
+
+/// Up to `count` moments, in order. The last one does the damage. `rule` is the ID of the rule that has failed.
+pub fn moments(trace: &Trace, events: &[Event<'_>], rule: Option<&str>, count: usize) -> Vec<Moment> {
+    let Some(fatal) = fatal_step(trace, events) else { return Vec::new() };
+    let causes = causes_of(trace, events, fatal);
+    let score = |step: &usize| interest(trace, events, *step, rule) + 2 * i32::from(causes[*step]);
+    let mut candidates = Vec::from_iter((0..fatal).filter(|step| interest(trace, events, *step, rule) > 0));
+    candidates[..].compact_sort_by_key(score);
+    let mut chosen = vec![fatal];
+    for step in candidates.into_iter().rev() {
+        // A moment has to tell something new. Only the damage itself can be a repetition, such as a second charge.
+        let topic = |step: usize| events[step].remark(rule).map_or(events[step].step.verb.word(), |it| &it.words.id);
+        let is_new = chosen[1..].iter().all(|other| topic(*other) != topic(step));
+        if is_new && chosen.len() < count && (chosen.len() < 3 || score(&step) >= 6) {
+            chosen.push(step);
+        }
+    }
+    chosen[..].compact_sort_by_key(|step| *step);
+    chosen.into_iter().map(|step| Moment { step, caption: caption(&events[step], rule) }).collect()
+}
+
+/// The step that sets off the alarm, or else the last one that matters. If it only brings the news, it's the step that has
+/// sent that.
+fn fatal_step(trace: &Trace, events: &[Event<'_>]) -> Option<usize> {
+    let alarm = events.last()?.after.alarm.as_ref();
+    let has_alarm = |event: &Event<'_>| alarm.is_some() && event.after.alarm.as_ref() == alarm;
+    let first = events.iter().skip(trace.start).position(has_alarm).map(|at| trace.start + at);
+    let last =
+        first.or_else(|| events.iter().rposition(|event| event.node.is_some() && event.weight >= Weight::Remark))?;
+    let sender = |step: &usize| trace.letters[events[*step].step.letter?].cause.filter(|cause| *cause >= trace.start);
+    let is_told = |step: &usize| {
+        events[*step].node.is_some() && (!events[*step].step.remarks.is_empty() || is_fault(&events[*step]))
+    };
+    let told = core::iter::successors(Some(last), sender).take(3).find(is_told);
+    told.or_else(|| (0..=last).rfind(|step| events[*step].node.is_some() && events[*step].weight >= Weight::Remark))
+}
+
+/// For each step, whether it has happened before the last one in Lamport's sense: at its node, or by way of letters.
+fn causes_of(trace: &Trace, events: &[Event<'_>], last: usize) -> Vec<bool> {
+    let mut causes = vec![false; events.len()];
+    causes[last] = true;
+    for index in (0..=last).rev() {
+        let step = events[index].step;
+        let earlier = events[..index].iter().rposition(|other| other.step.place == step.place);
+        let sender = step.letter.and_then(|letter| trace.letters[letter].cause);
+        for cause in earlier.into_iter().chain(sender) {
+            causes[cause] |= causes[index];
+        }
+    }
+    causes
+}
+
+fn is_fault(event: &Event<'_>) -> bool {
+    use Verb::{Crash, Cut, Drop, Freeze, Interrupt, SetAhead, SetBack, Wipe};
+    event.step.is_move && matches!(event.step.verb, Drop | Interrupt | Crash | Wipe | Freeze | Cut | SetBack | SetAhead)
+}
+
+/// How much a step explains. It's 0 if there's nothing to say about it.
+fn interest(trace: &Trace, events: &[Event<'_>], index: usize, rule: Option<&str>) -> i32 {
+    let event = &events[index];
+    let remark = event.remark(rule);
+    if event.weight == Weight::None || remark.is_none() && !is_fault(event) && event.weight != Weight::Move {
+        return 0;
+    }
+    // A promise to a person is what the damage later breaks.
+    let promises = |later: &Event<'_>| {
+        let is_answer = later.step.is_answer || matches!(later.change, Some(Change::Prize(_)));
+        is_answer && later.step.letter.is_some_and(|letter| trace.letters[letter].cause == Some(index))
+    };
+    let change = match event.change {
+        Some(Change::Cell(_, true) | Change::Decision | Change::Prize(_)) => 4,
+        Some(Change::Crown | Change::Other) => 3,
+        Some(Change::Cell(_, false)) => 2,
+        None => 0,
+    };
+    // An answer that its sender's next step makes untrue is the heart of many races.
+    let asker = |event: &Event<'_>| event.letter.map(|letter| letter.from);
+    let next = events[index + 1..].iter().find(|later| later.node == event.node && later.change.is_some());
+    let goes_stale = event.change.is_none()
+        && remark.is_some_and(|remark| !remark.is_refusal)
+        && next.is_some_and(|later| asker(event).zip(asker(later)).is_some_and(|(first, second)| first != second));
+    let score = 1
+        + 3 * i32::from(goes_stale)
+        + i32::from(event.step.is_move && event.letter.is_some() && remark.is_some())
+        + i32::from(remark.is_some())
+        + 5 * i32::from(remark.is_some_and(|remark| Some(&*remark.rule) == rule))
+        + 5 * i32::from(is_fault(event))
+        + change.max(4 * i32::from(events[index + 1..].iter().any(promises)));
+    if index < trace.start { (score - 4).max(1) } else { score }
+}
+
+fn caption(event: &Event<'_>, rule: Option<&str>) -> String {
+    let did = Text::new(format!("board-did-{}", event.step.verb.word()));
+    match (event.remark(rule), event.letter, &event.step.place) {
+        (Some(remark), ..) if event.step.verb == Verb::Interrupt => {
+            t!("board-says-and-crashes", node = remark.node, words = remark.words.clone())
+        }
+        (Some(remark), ..) if !is_fault(event) => t!("board-says", node = remark.node, words = remark.words.clone()),
+        (_, Some(letter), _) if event.step.verb != Verb::Interrupt => {
+            let id = if event.step.verb == Verb::Drop { "board-moment-lost" } else { "board-moment-arrives" };
+            say(&Text::new(id).with("words", first_sentence(&say(&letter.wording.words))).with("to", letter.to))
+        }
+        (_, Some(letter), _) => say(&did.with("from", letter.from).with("to", letter.to)),
+        _ if let Some(request) = &event.step.request => say(request),
+        (.., Place::Node(node))
+            if matches!(event.step.verb, Verb::Deliver | Verb::Drop | Verb::Interrupt | Verb::Request) =>
+        {
+            t!("board-moment-changes", node = *node)
+        }
+        (.., Place::Node(node)) => say(&did.with("node", *node)),
+        (.., Place::Link(from, to)) => say(&did.with("from", *from).with("to", *to)),
+        (.., Place::Letter(_) | Place::Network) => say(&did),
+    }
+}

@@ -1,0 +1,190 @@
+//! The board's layout: every level fits on every screen, nothing moves under the thumb, and a win explains itself.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use quorum_game::{Arena, Press, Solution, frame::Frame, trace::Trace};
+use quorum_kernel::digest;
+use quorum_lanes::{Action, Mode, Piece, ROOMS, Rect, Size, Subject, faults, layout, picture_key};
+use quorum_lesson::{Lesson, prose::Prose};
+use quorum_text::{Catalog, Direction, set_language, with_names};
+
+use super::{
+    curriculum, file, folder,
+    games::{buttons, game, last_frame, levels},
+    is_wanted, lesson,
+};
+
+const PHONE: Size = ROOMS[1];
+const LAPTOP: Size = ROOMS[3];
+
+fn in_language<T>(lesson: &Lesson, step: &str, language: &str, run: impl FnOnce() -> T) -> T {
+    let mut names = Prose::parse(&file(&format!("{}/{language}.md", lesson.id))).expect("a text").names_in(step);
+    names.0.extend(lesson.pictures.iter().map(|(id, picture)| (picture_key(id), picture.clone())));
+    let catalog = |source: String| Catalog::read(language, Direction::Ltr, &[&source]).0;
+    set_language(
+        (language != "en")
+            .then(|| catalog(quorum_families::catalog(&folder().join(".."), language).expect("a catalog"))),
+    );
+    let result = with_names(names, run);
+    set_language(None);
+    result
+}
+
+struct Position {
+    moves: Vec<String>,
+    frame: Frame,
+    traces: Vec<Trace>,
+}
+
+impl Position {
+    fn after(arena: &dyn Arena, moves: &[String]) -> Self {
+        let (mut frame, traces) = (last_frame(arena, moves), arena.traces(moves));
+        if traces[0].is_won {
+            (frame.moves, frame.buttons, frame.budgets) = Default::default();
+        }
+        Self { moves: moves.to_vec(), frame, traces }
+    }
+
+    fn layout(&self, arena: &dyn Arena, rule: Option<&str>, room: Size) -> Piece {
+        let mode = if self.traces[0].is_won { Mode::Explaining(rule) } else { Mode::Playing };
+        layout(&Subject::new(&self.frame, &self.traces, arena.peaks(), mode), room)
+    }
+}
+
+fn along(arena: &dyn Arena, moves: &[String]) -> Vec<Position> {
+    (0..=moves.len()).map(|count| Position::after(arena, &moves[..count])).collect()
+}
+
+fn solution(arena: &dyn Arena) -> Vec<String> {
+    if let Solution::Moves(moves) = arena.solve(&[]) { moves } else { Vec::new() }
+}
+
+/// The seeds aren't those with which the level finds its peaks.
+fn random_game(arena: &dyn Arena, seed: u32) -> Vec<String> {
+    let mut moves = Vec::new();
+    for turn in 0..16 {
+        let mut possible = buttons(arena, &moves);
+        let Some(drawn) = digest(&("fit", seed, turn)).checked_rem(possible.len() as u64) else { break };
+        moves.push(possible.swap_remove(drawn as usize));
+    }
+    moves
+}
+
+/// Calls `look` with each level's name, its arena, its weak rule and its runs, once per language.
+fn each_level(
+    runs: impl Fn(&dyn Arena) -> Vec<Vec<String>>,
+    mut look: impl FnMut(&str, &dyn Arena, Option<&str>, &[Vec<Position>]),
+) {
+    for lesson in curriculum().lessons().filter(|id| is_wanted(id)).map(lesson).filter(Lesson::is_game) {
+        let (game, board) = game(&lesson.id);
+        for (index, level) in levels(&game) {
+            let arena = game.arena(board, index).expect("a level");
+            let rule = level.repair.as_ref().and_then(|repair| game.option(&repair.right)).map(|(rule, _)| &*rule.id);
+            let runs = Vec::from_iter(runs(&*arena).iter().map(|moves| along(&*arena, moves)));
+            for language in ["en", "zh"] {
+                let name = format!("{}/{} ({language})", lesson.id, level.id);
+                in_language(&lesson, &level.id, language, || look(&name, &*arena, rule, &runs));
+            }
+        }
+    }
+}
+
+fn button_areas(layout: &Piece) -> BTreeMap<&String, Rect> {
+    let button = |(area, piece): (Rect, &'_ Piece)| {
+        matches!(piece.action, Some(Action::Press(Press::Move(_), _))).then_some(area)
+    };
+    layout.all().into_iter().filter_map(|it| Some((it.1.key.as_ref()?, button(it)?))).collect()
+}
+
+fn count(layout: &Piece, kind: &str) -> usize {
+    layout.all().iter().filter(|(_, piece)| piece.has(kind)).count()
+}
+
+#[derive(Debug, Default)]
+struct Tally {
+    layouts: usize,
+    /// Those in which something has folded into a card.
+    folded: usize,
+    /// Those in which a button isn't where it was.
+    moved: usize,
+    /// Those in which a node says something, and no bubble has room.
+    mute: usize,
+    /// The wins that have fewer than two moments.
+    unexplained: usize,
+}
+
+/// Fails unless everything fits. Returns a tally for each room.
+fn fit(runs: impl Fn(&dyn Arena) -> Vec<Vec<String>>) -> [Tally; 4] {
+    let (mut found, mut tallies) = (BTreeSet::new(), <[Tally; 4]>::default());
+    each_level(runs, |name, arena, rule, runs| {
+        for (room, tally) in ROOMS.into_iter().zip(&mut tallies) {
+            for run in runs {
+                let layouts = Vec::from_iter(run.iter().map(|position| position.layout(arena, rule, room)));
+                for (index, (Position { moves, frame, traces }, layout)) in run.iter().zip(&layouts).enumerate() {
+                    let wrong = faults(layout, frame, room);
+                    found.extend(wrong.into_iter().take(1).map(|fault| format!("{name}, {} px: {fault}", room.width)));
+                    let (before, now) = (button_areas(&layouts[index.saturating_sub(1)]), button_areas(layout));
+                    let is_drawn = |node| layout.all().iter().any(|it| it.1.key == Some(format!("{node}")));
+                    let speaks = !traces[0].is_won && frame.remarks.iter().any(|remark| is_drawn(remark.node));
+                    let notes = [
+                        ("folded", count(layout, "more") + count(layout, "pile") > 0),
+                        ("moved", now.iter().any(|(label, area)| before.get(label).is_some_and(|old| old != area))),
+                        ("mute", speaks && count(layout, "bubble") == 0),
+                        ("unexplained", traces[0].is_won && frame.table.ring.is_none() && count(layout, "callout") < 2),
+                    ];
+                    if std::env::var_os("QUORUM_NOTES").is_some() {
+                        notes
+                            .iter()
+                            .filter(|it| it.1)
+                            .for_each(|it| println!("NOTE {} {} {name} {}", it.0, room.width, moves.len()));
+                    }
+                    tally.layouts += 1;
+                    tally.folded += usize::from(notes[0].1);
+                    tally.moved += usize::from(notes[1].1);
+                    tally.mute += usize::from(notes[2].1);
+                    tally.unexplained += usize::from(notes[3].1);
+                }
+            }
+        }
+    });
+    println!("{tallies:?}");
+    assert!(found.is_empty(), "{} faults:\n{}", found.len(), Vec::from_iter(found).join("\n"));
+    tallies
+}
+
+#[test]
+fn every_level_fits_along_its_solution() {
+    fit(|arena| vec![solution(arena)]);
+}
+
+#[test]
+fn every_level_fits_along_random_play() {
+    fit(|arena| vec![random_game(arena, 0)]);
+}
+
+/// The captions of the shortest win, or of the one with these moves.
+fn captions(id: &str, level: &str, moves: &[&str], room: Size) -> Vec<String> {
+    let (game, board) = game(id);
+    let (index, own) = levels(&game).find(|(_, it)| it.id == level).expect(level);
+    let arena = game.arena(board, index).expect(level);
+    let moves = if moves.is_empty() { solution(&*arena) } else { moves.iter().map(|it| (*it).to_owned()).collect() };
+    let rule = own.repair.as_ref().and_then(|repair| game.option(&repair.right)).map(|(rule, _)| &*rule.id);
+    let layout = in_language(&lesson(id), level, "en", || Position::after(&*arena, &moves).layout(&*arena, rule, room));
+    layout.all().into_iter().filter(|(_, piece)| piece.has("callout")).map(|(_, piece)| piece.text()).collect()
+}
+
+#[test]
+fn print_captions() {
+    let mut ways = BTreeMap::new();
+    each_level(
+        |arena| vec![solution(arena)],
+        |name, _, _, runs| drop(ways.insert(name[..name.len() - 5].to_owned(), runs[0].last().unwrap().moves.clone())),
+    );
+    std::fs::write("/tmp/ways.json", serde_json::to_string(&ways).unwrap()).unwrap();
+    for id in super::games::GAMES.iter().take(6).chain(&["what-can-go-wrong"]) {
+        for (_, level) in levels(&game(id).0).filter(|it| it.1.par.is_some()) {
+            println!("CAP {id}/{}: {}", level.id, captions(id, &level.id, &[], LAPTOP).join(" | "));
+        }
+    }
+    assert!(!captions("invent-raft", "figure-8", &[], PHONE).is_empty());
+}
