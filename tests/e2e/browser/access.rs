@@ -23,7 +23,7 @@ fn check_all_screens(page: &Page) {
     page.see(".live [data-node=n1]");
     page.must_be_accessible("the start page");
 
-    page.open_step("raft-election", &[], "first-leader");
+    page.open_step("test-election", "first-leader");
     page.must_be_accessible("a lesson's text");
     while page.count(".letter") == 0 {
         step(page, "ArrowRight");
@@ -66,7 +66,7 @@ fn check_question(page: &Page) {
 /// More widths: a narrow phone, a tablet in both orientations, small laptops and a wide screen.
 #[browser_test(LAPTOP.still())]
 fn every_page_fits_every_width(page: &Page) {
-    for place in ["#/", "#/lesson/raft-replication", "#/lesson/raft-election", "#/sandbox"] {
+    for place in ["#/", "#/lesson/test-logs", "#/lesson/majorities", "#/sandbox"] {
         page.go(place);
         page.see("[data-action=theme], .seat");
         for (width, height) in [(360, 640), (768, 1024), (1024, 768), (1120, 700), (1280, 800), (1920, 1080)] {

@@ -28,17 +28,11 @@ fn the_start_page_is_translated(page: &Page) {
 
 #[browser_test(LAPTOP.chinese().still())]
 #[ignore = "takes over 15 seconds"]
-fn the_first_lesson_works_with_a_keyboard(page: &Page) {
-    page.go("lessons/what-can-go-wrong/?edition=1");
+fn a_guided_lesson_works_with_a_keyboard(page: &Page) {
+    page.go("lessons/test-election/");
     page.tab_to("[data-main]");
     page.full_speed();
-    for (step, answer) in [
-        ("a-call", None),
-        ("lost-call", None),
-        ("lost-reply", Some("two")),
-        ("call-id", None),
-        ("silence", Some("neither")),
-    ] {
+    let finish = |step: &str, answer: Option<&str>| {
         page.see(&format!("[data-step={step}]"));
         if let Some(answer) = answer {
             keyboard::answer(page, answer);
@@ -47,7 +41,15 @@ fn the_first_lesson_works_with_a_keyboard(page: &Page) {
         page.see(".screen[data-done=true]");
         must_be_chinese(page, step);
         page.press("Enter");
-    }
+    };
+    finish("first-leader", None);
+    finish("one-leader-a-term", Some("never"));
+    finish("crash-the-leader", None);
+    finish("split-vote", Some("nobody"));
+    page.go("lessons/test-election/?step=how-many-may-crash");
+    page.tab_to("[data-main]");
+    page.full_speed();
+    finish("how-many-may-crash", Some("one"));
     page.see("[data-ending]");
 }
 
@@ -74,7 +76,7 @@ fn the_sandbox_the_diagram_and_the_search_are_translated(page: &Page) {
 
 #[browser_test(LAPTOP.chinese().still())]
 fn terms_have_their_english_names(page: &Page) {
-    page.go("lessons/raft-election/?edition=1");
+    page.go("lessons/test-election/");
     page.point_at("a.term[data-term=leader]");
     page.read("[data-definition=leader]:popover-open", "领导者leader");
     page.go("glossary/");
@@ -90,7 +92,7 @@ fn terms_have_their_english_names(page: &Page) {
 
 #[browser_test(LAPTOP.chinese().still())]
 fn the_chosen_language_applies_without_a_reload_and_overrides_the_browser(page: &Page) {
-    page.go("lessons/raft-election/?step=crash-the-leader");
+    page.go("lessons/test-election/?step=crash-the-leader");
     page.read(".aim", "领导者");
     step(page, "ArrowRight");
     let clock = page.clock();

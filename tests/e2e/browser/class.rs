@@ -209,14 +209,14 @@ fn a_roster_decides_which_rows_are_imported(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn the_check_in_the_page_solves_puzzles_as_the_command_line_does(page: &Page) {
-    let lessons = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons"));
-    page.go("#/lesson/what-can-go-wrong?edition=2&step=amnesia");
+    let lessons = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../fixtures/lessons"));
+    page.go("#/lesson/test-shop?step=amnesia");
     page.see("[data-step=amnesia] .aim");
     page.use_menu("teach");
     page.click("[data-action=check]");
     page.read("[data-solved=amnesia] .ways", "“Turn the shop off and on”");
     page.must_be_accessible("the solver's report");
-    let printed = quorum(lessons, &["lesson", "check", "editions/2/what-can-go-wrong.json"]);
+    let printed = quorum(lessons, &["lesson", "check", "test-shop"]);
     let shown = page.value("all('[data-solved] p').map(line => line.textContent)", Value::Null);
     for line in shown.as_array().expect("a list").iter().filter_map(Value::as_str) {
         assert!(printed.contains(line), "“{line}” isn't in {printed}");

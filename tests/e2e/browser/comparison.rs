@@ -19,7 +19,7 @@ fn see_run(page: &Page, protocol: &str, status: &str) {
 /// Each protocol's messages and forced writes up to this time, computed independently of the page.
 fn costs(page: &Page, at_us: u64) -> Vec<(u32, u32)> {
     let ask = |lab: &mut Engine, command| lab.ask(command).expect("the command succeeds");
-    let (id, json) = ("consensus-compared", page.site_file("lessons/editions/1/consensus-compared.json"));
+    let (id, json) = ("test-compared", page.site_file("lessons/test-compared/lesson.json"));
     let lesson = LessonSource::new(id, json);
     let opened = ask(&mut quorum_tests::engine(), Command::OpenLesson(lesson));
     let comparisons = opened.lesson.expect("a lesson").comparisons;
@@ -34,7 +34,7 @@ fn costs(page: &Page, at_us: u64) -> Vec<(u32, u32)> {
 }
 
 fn open(page: &Page) {
-    page.go("#/lesson/consensus-compared?edition=1");
+    page.go("#/lesson/test-compared");
     for protocol in PROTOCOLS {
         page.see(&format!("[data-run={protocol}] [data-summary=c1]"));
     }
@@ -81,7 +81,7 @@ fn all_runs_share_the_clock_and_the_manual_actions(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn each_runs_summary_follows_its_own_client(page: &Page) {
-    page.open_step("consensus-compared", &["before-any-call", "who-answers"], "n3-crashes");
+    page.open_step("test-compared", "n3-crashes");
     let summaries = PROTOCOLS.map(|protocol| format!("[data-run={protocol}] [data-summary=c1]"));
     let waiting = || summaries.iter().filter(|css| page.text(css).contains("waiting")).count();
     assert_eq!(waiting(), 0);

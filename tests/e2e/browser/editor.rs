@@ -144,12 +144,12 @@ fn a_lesson_is_written_assigned_solved_and_graded_in_the_page(page: &Page) {
 #[browser_test(LAPTOP.still())]
 fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted(page: &Page) {
     let folder = empty_folder("editor-copy");
-    edit_copy(page, "what-can-go-wrong?edition=2");
-    let steps = ["You’re the network", "Now fix it", "One more trick", "Fix it for good"];
+    edit_copy(page, "test-shop");
+    let steps = ["You’re the network", "Now fix it", "One more trick"];
     let last = page.text(".outline li:last-child span");
     page.click("[data-action=move-down]");
     page.read(".review", "Step 1:");
-    titles(page, &[steps[1], steps[0], steps[2], steps[3], &last]);
+    titles(page, &[steps[1], steps[0], steps[2], &last]);
     page.click("[data-action=undo]");
     works(page);
     page.click("[name=allow-drop]");
@@ -167,8 +167,7 @@ fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted(page: &Page
     page.click("[data-action=assign]");
     for (nth, name) in [(1, "lesson.json"), (2, "en.md"), (3, "zh.md")] {
         page.click(&format!("[data-action=download-file]:nth-child({nth})"));
-        let edition = quorum_lesson::Bundle::new(page.site_file("lessons/editions/2/what-can-go-wrong.json"));
-        let original = name.strip_suffix(".md").map_or(&edition.json, |language| &edition.texts[language]).clone();
+        let original = page.site_file(&format!("lessons/test-shop/{name}"));
         let saved = page.downloaded(&folder.join(name));
         let steps = |json: &str| json.parse::<Value>().ok().map(|lesson| lesson["steps"].clone());
         assert!(saved == original || steps(&saved).is_some() && steps(&saved) == steps(&original), "{name}");
@@ -179,12 +178,12 @@ fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted(page: &Page
     page.click("[data-action=delete-draft]");
     page.see_no("[data-draft]");
     page.click("[data-action=restore-draft]");
-    page.read("[data-draft] a", "What can go wrong?");
+    page.read("[data-draft] a", "A test shop");
 }
 
 #[browser_test(LAPTOP.still())]
 fn the_preview_only_offers_a_card_that_has_a_move(page: &Page) {
-    edit_copy(page, "what-can-go-wrong?edition=2");
+    edit_copy(page, "test-shop");
     // No node is down, so none can be restarted.
     page.click("[name=allow-restart]");
     page.click("[name=allow-crash]");
@@ -214,11 +213,7 @@ fn a_level_looks_in_the_editor_as_it_does_on_the_board(page: &Page) {
     page.choose("[name=goal]", "two-likes");
     page.click("[data-action=new-lesson]");
     page.read(".desk .budgets", "Bob: Like");
-    page.until(
-        "a board with room for two people",
-        "one('.preview .playfield')?.getBoundingClientRect().width > 700",
-        "",
-    );
+    page.until("a board with room for two people", "one('.preview .lanes')?.getBoundingClientRect().width > 700", "");
     page.click("[data-action=add-level]");
     page.see("[data-tab=level][aria-pressed=true]");
 }

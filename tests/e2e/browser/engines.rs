@@ -52,7 +52,7 @@ fn the_run_can_be_saved_after_an_engine_crashes_in_its_worker(page: &Page) {
 
 #[browser_test(LAPTOP)]
 fn a_lesson_reuses_the_worker_of_the_one_before(page: &Page) {
-    page.go("#/lesson/raft-election");
+    page.go("#/lesson/test-election");
     page.see(".seat");
     page.go("#/lesson/majorities");
     page.see("[data-lesson=majorities]");
@@ -66,6 +66,6 @@ fn the_start_page_and_a_lesson_report_a_missing_engine(page: &Page) {
     page.expect_in_console("engine");
     page.read(".live", "couldn’t be loaded");
     page.host_loses(Some("engine-raft_bg.wasmz"));
-    page.go("lessons/raft-election/");
+    page.go("lessons/test-election/");
     page.read(".screen [role=alert]", "couldn’t be loaded");
 }

@@ -20,7 +20,7 @@ fn missing_webassembly_shows_an_error_and_a_retry_button(page: &Page) {
 fn a_missing_lesson_shows_an_error(page: &Page) {
     page.see(".hero");
     page.host_loses(Some("/lesson.json"));
-    page.go("#/lesson/raft-elections");
+    page.go("#/lesson/no-such-lesson");
     page.read(".notice", "This lesson couldn’t be opened");
     page.read(".notice", "404");
     page.host_loses(None);

@@ -27,8 +27,8 @@ fn a_search_only_loads_its_own_familys_program(page: &Page) {
 
 /// Drops a changed copy of the lesson that runs Raft, Paxos and Zab side by side. Checks it, and returns its only problem.
 fn problem_after(page: &Page, change: impl FnOnce(&mut Value)) -> String {
-    let mut lesson: Value = site_file("lessons/editions/1/consensus-compared.json").parse().expect("JSON");
-    lesson["text"] = json!({ "en": lesson["text"]["en"] });
+    let mut lesson: Value = site_file("lessons/test-compared/lesson.json").parse().expect("JSON");
+    lesson["text"] = json!({ "en": Vec::from_iter(site_file("lessons/test-compared/en.md").lines()) });
     change(&mut lesson);
     page.go("#/nowhere");
     page.drop_text("changed.json", &lesson.to_string());

@@ -99,7 +99,7 @@ fn a_failed_download_can_be_retried(page: &Page) {
     enter(page, "redis");
     page.read(RESULTS, "couldn’t be loaded");
     page.must_be_accessible("the failure");
-    page.host_gives("lessons/index.json", r#"{ "units": [{ "id": "locks", "lessons": ["redis-lock"] }] }"#);
+    page.host_gives("lessons/index.json", r#"{ "units": [{ "id": "locks", "lessons": ["test-redlock"] }] }"#);
     page.click(&format!("{RESULTS} button"));
-    page.see("[data-page='lesson/redis-lock']");
+    page.see("[data-page='lesson/test-redlock']");
 }

@@ -4,7 +4,7 @@ use quorum_e2e::{LAPTOP, PHONE, Page, browser_test, visit};
 use serde_json::Value;
 
 /// It isn't a puzzle, so it has buttons that go on by one event and that start it again.
-const STEP_WITH_MOVES: &str = "#/lesson/raft-election?edition=1&step=no-more-leaders";
+const STEP_WITH_MOVES: &str = "#/lesson/test-election?step=no-more-leaders";
 
 /// Focuses an element, steps forward one event, and checks that the element still has the focus.
 fn check_focus_survives_an_event(page: &Page, css: &str) {

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use crate::walk::screen::{STAGE_IS_BEHIND, answer, press_main};
 
-const LESSON: &str = "#/lesson/what-can-go-wrong?edition=2";
+const LESSON: &str = "#/lesson/test-shop";
 const ORDER: &str = "c1>n1 Call#1";
 const TICKET: &str = "n1>c1 Reply#1";
 
@@ -78,7 +78,7 @@ fn win(page: &Page, input: Input) {
 }
 
 fn open(page: &Page, step: &str) {
-    page.go(&format!("{LESSON}&step={step}"));
+    page.go(&format!("{LESSON}?step={step}"));
     page.see(&format!("[data-step={step}] .seat"));
 }
 
@@ -153,7 +153,7 @@ fn a_challenge_has_the_score_but_not_the_solution() {
         [("mouse", LAPTOP, mouse as Input), ("touch", PHONE, touch), ("keys", LAPTOP, keyboard)]
     {
         visit(&format!("game-challenge-{name}"), screen.still(), |page| {
-            page.go(LESSON);
+            page.go("lessons/test-shop/");
             make(page, input, ORDER, "drop");
             make(page, input, "c1>n1 Call#2", "release");
             make(page, input, TICKET, "drop");
@@ -170,7 +170,7 @@ fn a_challenge_has_the_score_but_not_the_solution() {
             }
             let link = page.until("a link", "one('dialog [name=challenge-link]')?.value", Value::Null);
             let link = link.as_str().expect("an address");
-            assert!(link.ends_with("/lessons/what-can-go-wrong/?step=pay-twice&edition=2&beat=2"), "{link}");
+            assert!(link.ends_with("/lessons/test-shop/?step=pay-twice&beat=2"), "{link}");
             page.value("localStorage.clear()", Value::Null);
             page.follow(link);
             play_to(page, input, "[data-main=run]");
@@ -202,11 +202,7 @@ fn wrong_fixes_fall_and_the_right_one_holds() {
             page.full_speed();
             win(page, input);
             // The attack is still the learner's own on the next visit.
-            page.until(
-                "the run to be stored",
-                "localStorage['quorum.work.what-can-go-wrong.2']?.includes('drop')",
-                Value::Null,
-            );
+            page.until("the run to be stored", "localStorage['quorum.work.test-shop']?.includes('drop')", Value::Null);
             page.reload();
             page.go_to_step("fix-the-shop");
             page.full_speed();
@@ -301,6 +297,6 @@ fn handing_in_is_in_a_menu_unless_the_lesson_is_assigned(page: &Page) {
     assert_eq!(page.value(is_shown, Value::Null), false);
     page.click("[data-action=lesson-menu]");
     page.until("Hand in", is_shown, Value::Null);
-    page.go("lessons/what-can-go-wrong/?edition=2&assigned");
+    page.go("lessons/test-shop/?assigned");
     page.until("Hand in", is_shown, Value::Null);
 }

@@ -10,7 +10,7 @@ const DEFINITION: &str = "[data-definition=leader]";
 
 #[browser_test(LAPTOP.still())]
 fn hovering_or_focusing_a_term_shows_its_definition(page: &Page) {
-    page.go("#/lesson/raft-election?edition=1");
+    page.go("#/lesson/test-election");
     page.point_at(TERM);
     page.see(DEFINITION);
     page.read(DEFINITION, "A server that");
@@ -37,14 +37,14 @@ fn hovering_or_focusing_a_term_shows_its_definition(page: &Page) {
 
 #[browser_test(PHONE.still())]
 fn a_tap_shows_the_whole_definition_on_a_phone(page: &Page) {
-    page.go("#/lesson/raft-election?edition=1");
+    page.go("#/lesson/test-election");
     page.click(TERM);
     page.see(DEFINITION);
     const INSIDE: &str =
         "(({ left, right, top, bottom }) => left >= 0 && right <= innerWidth && top >= 0 && bottom <= innerHeight)
         (one(arg).getBoundingClientRect())";
     page.until("the whole definition", INSIDE, DEFINITION);
-    assert_eq!(page.value("location.hash", Value::Null), "#/lesson/raft-election?edition=1");
+    assert_eq!(page.value("location.hash", Value::Null), "#/lesson/test-election");
     page.must_be_accessible("a definition on a phone");
     page.click(".lesson-bar > b");
     page.see_no(DEFINITION);

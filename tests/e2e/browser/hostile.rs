@@ -35,7 +35,7 @@ fn a_malformed_lesson_shows_an_error_and_the_site_keeps_working(page: &Page) {
     page.host_gives("/broken/en.md", include_str!("../../malformed/prose/javascript-link.md"));
     page.go("#/lesson/broken");
     page.read("body", include_str!("../../malformed/prose/javascript-link.says").trim());
-    page.go("#/lesson/raft-election?edition=1");
+    page.go("#/lesson/test-election");
     page.see("[data-step=first-leader]");
 }
 

@@ -77,7 +77,7 @@ pub fn press_earlier(page: &Page, css: &str) {
 #[browser_test(LAPTOP.still())]
 fn a_wrong_prediction_can_be_tried_again_but_stays_on_record(page: &Page) {
     const MISSED: &str = "[data-go-step=split-vote][aria-label*='your first answer was wrong']";
-    page.open_step("raft-election", &crate::story::BEFORE_SPLIT_VOTE, "split-vote");
+    page.open_step("test-election", "split-vote");
     page.tab_to(MAIN);
     page.full_speed();
     press_on_until(page, ".answer-list");
@@ -121,10 +121,10 @@ fn the_whole_lesson_works_with_a_keyboard(page: &Page) {
         page.see(&format!("[data-step={step}]"));
         page.focus_on(MAIN);
     };
-    super::learner::begin_first_edition(page);
+    page.host_lists("replicated-log", "test-election");
     page.tab_to("[data-station=replicated-log]");
     press("Enter", "[data-unit=replicated-log]");
-    page.tab_to(super::learner::LINK);
+    page.tab_to("[data-card=test-election] a");
     press("Enter", "h1.aim");
     page.see("[data-step=first-leader]");
     for _ in 0..5 {
@@ -308,7 +308,7 @@ fn the_list_of_shortcuts_opens_and_closes(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn a_number_opens_a_lessons_details_with_that_node(page: &Page) {
-    page.go("lessons/raft-election/?edition=1");
+    page.go("lessons/test-election/");
     page.see("[data-node=n3]");
     page.press("3");
     step(page, "ArrowRight");

@@ -42,7 +42,7 @@ fn serve_languages(page: &Page) {
     page.host_gives("/locales/eo.ftl", &pseudo_translation());
     page.host_gives("/locales/he.ftl", "hero-title = שלום\n");
     // The browser logs missing files to the console, so serve some text for every lesson.
-    let prose = page.site_file("lessons/raft-election/en.md");
+    let prose = page.site_file("lessons/test-election/en.md");
     for file in ["/eo.md", "/he.md", "/fr.md"] {
         page.host_gives(file, &prose);
     }
@@ -137,14 +137,9 @@ fn all_text_on_the_start_page_is_translatable(page: &Page) {
 #[browser_test(LAPTOP.still())]
 fn an_untranslated_lesson_says_that_it_is_in_english(page: &Page) {
     serve_languages(page);
-    // An edition has all its texts in one file, so the host offers this one as a folder.
-    let mut lesson: Value = page.site_file("lessons/editions/1/raft-election.json").parse().expect("JSON");
-    let prose = quorum_lesson::Bundle::new(lesson.to_string()).texts["en"].clone();
-    lesson["text"] = json!({});
-    page.host_gives("/raft-election/lesson.json", &lesson.to_string());
-    page.host_gives("/raft-election/en.md", &prose);
+    let prose = page.site_file("lessons/test-election/en.md");
     page.host_loses(Some("/eo.md"));
-    page.go("#/lesson/raft-election");
+    page.go("#/lesson/test-election");
     page.reload();
     page.see("[data-step=first-leader]");
     step(page, "ArrowRight");
@@ -156,17 +151,17 @@ fn an_untranslated_lesson_says_that_it_is_in_english(page: &Page) {
     page.host_loses(None);
     choose(page, "en");
     page.see_no("[data-notice]");
-    page.host_gives("/raft-election/eo.md", &prose.replacen("# Raft: electing a leader", "# Terminoj", 1));
+    page.host_gives("/test-election/eo.md", &prose.replacen("# A test election", "# Terminoj", 1));
     choose(page, "eo");
     page.read(".lesson-bar > b", "Terminoj");
     assert_eq!(page.clock(), clock, "the run is unchanged");
     // The lesson stays open even if its translation has an error.
     choose(page, "en");
-    page.host_gives("/raft-election/eo.md", "# Terminoj\n\n## Bad Id\n");
+    page.host_gives("/test-election/eo.md", "# Terminoj\n\n## Bad Id\n");
     choose(page, "eo");
     page.read(
         "[data-notice]",
-        "‹This lesson is shown in English, because its translation has an error. ‹raft-election/eo.md, line 3:",
+        "‹This lesson is shown in English, because its translation has an error. ‹test-election/eo.md, line 3:",
     );
     assert_eq!(page.clock(), clock);
 }

@@ -11,22 +11,22 @@ const SLIDE: &str = "[one('.screen').dataset.step, one('.screen').dataset.event,
 
 #[browser_test(LAPTOP.still())]
 fn a_link_opens_any_step(page: &Page) {
-    page.go("lessons/raft-election/?step=crash-the-leader&edition=1");
+    page.go("lessons/test-election/?step=crash-the-leader");
     page.see("[data-step=crash-the-leader]");
     page.use_menu("share");
     page.until("the same link", "one('[name=step-link]').value === location.href", Value::Null);
     // This quiz is about the previous step's run.
-    page.go("#/lesson/raft-election?step=one-leader-a-term");
+    page.go("#/lesson/test-election?step=one-leader-a-term");
     page.read("[data-node=n3] .head", "leads term 1");
     page.see("[data-step=one-leader-a-term]");
     assert_eq!(page.count(".steps .done"), 0);
-    page.go("#/lesson/raft-election?step=gone&edition=1");
+    page.go("#/lesson/test-election?step=gone");
     page.read("[data-notice]", "no such step");
 }
 
 #[browser_test(LAPTOP.still())]
 fn a_lecture_advances_with_keys_and_saves_nothing(page: &Page) {
-    page.go("lessons/raft-election/?edition=1");
+    page.go("lessons/test-election/");
     page.see("[data-main]");
     page.use_menu("teach");
     page.click("[data-action=lecture]");
@@ -46,7 +46,7 @@ fn a_lecture_advances_with_keys_and_saves_nothing(page: &Page) {
     page.press("ArrowRight");
     page.see("[data-step=crash-the-leader]");
     assert_eq!(page.count("[data-go-step]:disabled"), 0);
-    assert_eq!(page.value("Object.keys(localStorage).some(key => key.includes('raft'))", Value::Null), false);
+    assert_eq!(page.value("Object.keys(localStorage).some(key => key.includes('test-election'))", Value::Null), false);
     page.click("[data-action=exit]");
     page.see(".screen:not([data-layout])[data-step=crash-the-leader]");
 }
@@ -61,7 +61,7 @@ fn press_on_until(page: &Page, result: &str) {
 
 #[browser_test(LAPTOP.still())]
 fn one_key_gets_through_a_prediction_a_task_and_a_quiz(page: &Page) {
-    page.go("lessons/paxos-one-value/?step=only-n3-is-up&lecture");
+    page.go("lessons/test-paxos/?step=only-n3-is-up&lecture");
     page.see("[data-step=only-n3-is-up] .seat");
     page.full_speed();
     press_on_until(page, "[data-step=only-n3-is-up][data-done=true]");
@@ -88,7 +88,7 @@ fn turn_page(page: &Page, key: &str) -> Value {
 fn page_up_undoes_each_page_down() {
     for (step, goal) in [("crash-the-leader", "[data-status=down]"), ("first-leader", "[data-step=crash-the-leader]")] {
         visit(&format!("lecture-back-{step}"), LAPTOP.still(), |page| {
-            page.go(&format!("lessons/raft-election/?edition=1&step={step}&lecture"));
+            page.go(&format!("lessons/test-election/?step={step}&lecture"));
             page.see(&format!("[data-step={step}] .seat"));
             page.full_speed();
             let mut slides = vec![page.value(SLIDE, Value::Null)];
@@ -105,7 +105,7 @@ fn page_up_undoes_each_page_down() {
 
 #[browser_test(LAPTOP.still())]
 fn page_up_goes_back_from_the_last_page(page: &Page) {
-    page.go("lessons/raft-election/?edition=1&step=how-many-may-crash&lecture");
+    page.go("lessons/test-election/?step=how-many-may-crash&lecture");
     page.see("[data-step=how-many-may-crash] .seat");
     page.full_speed();
     let mut slides = vec![page.value(SLIDE, Value::Null)];
@@ -127,9 +127,9 @@ fn a_frame_and_a_zoomed_projector_have_the_stage_next_to_the_text() {
     const BESIDE: &str = "((box, text) => box.height >= 300 && box.width >= innerWidth / 2 && box.bottom <= innerHeight
         && (box.left >= text.right || box.right <= text.left))
         (...['.scene', '.thought'].map(css => one(css).getBoundingClientRect()))";
-    for (width, height, query) in [(800, 640, "&embed"), (960, 480, "")] {
+    for (width, height, query) in [(800, 640, "?embed"), (960, 480, "")] {
         visit("low-screen", Screen { width, height, ..LAPTOP.still() }, |page| {
-            page.go(&format!("lessons/raft-election/?edition=1{query}"));
+            page.go(&format!("lessons/test-election/{query}"));
             page.until("a large stage next to the text", BESIDE, Value::Null);
             prepare(page);
             wait_for_stop(page);
@@ -143,8 +143,8 @@ fn a_frame_and_a_zoomed_projector_have_the_stage_next_to_the_text() {
 #[browser_test(LAPTOP.still())]
 fn only_the_answer_key_has_answers(page: &Page) {
     for (query, answers, solutions) in [("handout", 0, 0), ("answer-key", 5, 3)] {
-        page.go(&format!("#/lesson/raft-election?edition=1&{query}"));
-        page.read("h1", if answers > 0 { "Answer key" } else { "Raft" });
+        page.go(&format!("#/lesson/test-election?{query}"));
+        page.read("h1", if answers > 0 { "Answer key" } else { "A test election" });
         page.until("all pictures", "all('figure:has(.seat)').length === 8", Value::Null);
         assert_eq!(
             ["[data-printed]", "[data-right]", ".solution"].map(|css| page.count(css)),

@@ -6,18 +6,7 @@ use serde_json::Value;
 use crate::walk::screen::{answer, go_on_until, press_main, wait_for_stop};
 
 /// A lesson with a prediction and a quiz.
-pub const LESSON: &str = "#/lesson/raft-election?edition=1";
-
-/// The same lesson's link on the start page. A game has replaced the lesson, so the link needs [`begin_first_edition`].
-pub const LINK: &str = ".units a[href$='/lessons/raft-election/']";
-
-/// Makes [`LINK`] open the first edition, as it does for a learner with work in it.
-pub fn begin_first_edition(page: &Page) {
-    page.see(".units a");
-
-    page.store("quorum.work.raft-election", &quorum_lesson::HandIn::new("raft-election").write());
-    page.value("dispatchEvent(new StorageEvent('storage'))", Value::Null);
-}
+pub const LESSON: &str = "#/lesson/test-election";
 
 /// Opens the lesson's first step, at full speed.
 fn open(page: &Page) {
@@ -105,7 +94,7 @@ pub fn start_early(page: &Page) {
             button?.click();
         }, 20)";
     page.before_each_page(START_AT_ONCE);
-    page.go("lessons/paxos-one-value/?embed");
+    page.go("lessons/test-paxos/?embed");
     page.until("the first event", "one('.screen').dataset.events > 0 || hasStopped", Value::Null);
     assert_eq!(page.value("hasStopped", Value::Null), false, "a scene from before the start has stopped Play");
 }

@@ -28,7 +28,7 @@ fn a_dial_is_an_action_that_the_keyboard_can_make_and_going_back_undoes(page: &P
 
 #[browser_test(LAPTOP.still(), PHONE.still())]
 fn a_storm_fills_the_queue_with_wasted_jobs_and_shows_in_the_charts(page: &Page) {
-    page.go("#/lesson/retry-storm?edition=2");
+    page.go("#/lesson/retry-storm?step=rush-hour");
     page.see(LOAD);
     assert_eq!((page.count("[data-dial]"), page.count("[data-row=n2] .bad")), (1, 0));
     page.must_fit("the puzzle");
@@ -45,12 +45,12 @@ fn a_step_in_real_time_changes_the_speed_until_it_is_left() {
     const IS_FASTER: &str = "one('[data-action=faster]')?.ariaPressed ?? void one('[data-main=run]')?.click()";
     for (slows_down, is_faster) in [(false, "false"), (true, "true")] {
         visit("load-speed", LAPTOP.still(), |page| {
-            page.open_step("idle-servers", &["bad-host", "good-host"], "race-the-dice");
+            page.open_step("idle-servers", "race-the-dice");
             if slows_down {
                 page.press("[");
             }
-            page.go_to_step("bad-host");
-            page.see(".screen[data-step=bad-host]");
+            page.go_to_step("good-host");
+            page.see(".screen[data-step=good-host]");
             page.see_no(".trends");
             assert_eq!(page.until("time to run", IS_FASTER, Value::Null), is_faster);
         });

@@ -70,17 +70,17 @@ fn the_map_shows_progress_and_the_next_lesson(page: &Page) {
     page.read(FIRST, "finished");
 
     // A lesson in progress takes priority over one that isn't started.
-    mark_done(page, "redis-lock", Some(2));
+    mark_done(page, "ask-everyone", Some(2));
     page.reload();
-    page.read("[data-card=redis-lock].next", "3 of");
+    page.read("[data-card=ask-everyone].next", "3 of");
     page.read("[data-today=continue]", "Continue “");
 
     // After a reset on its card, a different lesson is next.
-    page.tab_and_enter("[data-card=redis-lock] [data-action=forget]");
+    page.tab_and_enter("[data-card=ask-everyone] [data-action=forget]");
     page.see("[data-path=invent-paxos].next");
-    page.focus_on("[data-card=redis-lock] [data-action=undo]");
+    page.focus_on("[data-card=ask-everyone] [data-action=undo]");
     page.press("Enter");
-    page.see("[data-card=redis-lock].next");
+    page.see("[data-card=ask-everyone].next");
 }
 
 #[browser_test(LAPTOP.still())]
@@ -120,7 +120,7 @@ fn choosing_a_topic_shows_its_lessons_and_its_lines_but_you_are_still_here(page:
     assert!(lines.iter().any(|[from, _]| from == "replicated-log"), "other topics build on it: {lines:?}");
     assert!(page.count(".topics > svg path:not(.open)") > 5);
 
-    mark_done(page, "redis-lock", Some(2));
+    mark_done(page, "ask-everyone", Some(2));
     page.reload();
     page.read("[data-station=locks][aria-pressed=true] mark", "You’re here");
 }
@@ -174,9 +174,10 @@ fn the_map_works_with_a_keyboard(page: &Page) {
 
 #[browser_test(PHONE.still(), PHONE.dark().still())]
 fn the_map_fits_a_phone(page: &Page) {
-    mark_done(page, "raft-election", Some(3));
+    page.host_lists("replicated-log", "test-election");
+    mark_done(page, "test-election", Some(3));
     page.go("");
-    page.see(&format!("{ELECTION} [data-action=forget]"));
+    page.see("[data-card=test-election] [data-action=forget]");
     page.must_be_accessible("the map on a phone");
 }
 

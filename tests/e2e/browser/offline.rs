@@ -35,7 +35,7 @@ fn after_one_visit_a_whole_lesson_works_offline(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn the_search_is_stored_before_a_fix_step_needs_it(page: &Page) {
-    first_visit(page, "lessons/what-can-go-wrong/?edition=2");
+    first_visit(page, "lessons/test-shop/");
     let search = page.value("quorumSite.programs + 'engine-raft_bg.wasmz'", Value::Null);
     page.until("the search to be stored", IS_STORED, search);
 }
@@ -46,8 +46,8 @@ fn a_first_visit_stores_each_lesson_once_and_a_few_at_a_time_although_some_fail(
     // A missing file ends the installation, so it has to start again.
     let failures = [
         ("lessons/quorums/lesson.json", Failure::Status(429)),
-        ("lessons/raft-prevote/lesson.json", Failure::CutOff),
-        ("lessons/zab-recovery/lesson.json", Failure::Status(404)),
+        ("lessons/majorities/lesson.json", Failure::CutOff),
+        ("lessons/write-skew/lesson.json", Failure::Status(404)),
     ];
     for (file, failure) in failures {
         page.host_fails_once(file, failure);
@@ -83,10 +83,10 @@ fn an_earlier_edition_works_offline_if_it_was_opened_or_begun(page: &Page) {
 #[browser_test(LAPTOP.still())]
 fn an_update_keeps_the_edition_that_it_replaces(page: &Page) {
     first_visit(page, "#/nowhere");
-    let json = page.site_file("lessons/raft-election/lesson.json");
+    let json = page.site_file("lessons/majorities/lesson.json");
     let lesson: Value = json.parse().expect("JSON");
     let edition = lesson["earlier-editions"].as_array().map_or(0, Vec::len) + 1;
-    let replaced = format!("lessons/editions/{edition}/raft-election.json");
+    let replaced = format!("lessons/editions/{edition}/majorities.json");
     page.host_publishes(&[(&replaced, &json)]);
     page.value("document.dispatchEvent(new Event('visibilitychange'))", Value::Null);
     page.until("the new version", "quorumSite.offline.outdated", Value::Null);
@@ -137,7 +137,7 @@ fn the_next_lessons_engine_arrives_during_this_lesson_unless_data_is_saved() {
 #[ignore = "takes over 15 seconds"]
 fn a_language_works_offline_once_it_is_chosen(page: &Page) {
     // This stores the engine that the lesson below needs.
-    first_visit(page, "lessons/raft-election/");
+    first_visit(page, "lessons/test-election/");
     page.click(".brand");
     page.see(".live [data-node]");
     crate::languages::choose(page, "zh");
@@ -169,7 +169,7 @@ fn one_button_downloads_the_rest(page: &Page) {
     page.click("[data-action=download-all]");
     page.read(".offline", "All lessons work offline");
     page.host_is_down(true);
-    for lesson in ["zab-broadcast", "redis-lock"] {
+    for lesson in ["consensus-compared", "locks-compared"] {
         page.in_new_tab(&format!("lessons/{lesson}/"));
         page.see(&format!("[data-lesson={lesson}]"));
     }
@@ -191,7 +191,7 @@ fn one_button_downloads_the_rest(page: &Page) {
 #[ignore = "takes over 15 seconds"]
 fn an_update_waits_until_the_lesson_is_closed_and_keeps_the_offline_copy(page: &Page) {
     first_visit(page, "");
-    page.go("lessons/raft-election/?edition=1");
+    page.go("lessons/test-election/");
     page.until("the offline copy", "quorumSite.offline?.state", Value::Null);
     step(page, "ArrowRight");
     let old = page.value("quorumSite.programs", Value::Null);
@@ -212,7 +212,7 @@ fn an_update_waits_until_the_lesson_is_closed_and_keeps_the_offline_copy(page: &
 }
 
 /// The text of a lesson that none of these tests opens before the update.
-const TEXT: &str = "lessons/raft-prevote/en.md";
+const TEXT: &str = "lessons/write-skew/en.md";
 
 fn text_with_new_title(page: &Page) -> String {
     format!("# A new title\n{}", page.site_file(TEXT).split_once('\n').expect("it has a title").1)
@@ -225,8 +225,8 @@ fn fetched(page: &Page, file: &str) -> Value {
 
 #[browser_test(LAPTOP.still())]
 fn an_open_page_never_gets_a_file_from_a_later_release(page: &Page) {
-    const NOT_STORED: &str = "lessons/raft-prevote/zh.md";
-    const UNCHANGED: &str = "lessons/raft-election/zh.md";
+    const NOT_STORED: &str = "lessons/write-skew/zh.md";
+    const UNCHANGED: &str = "lessons/majorities/zh.md";
     first_visit(page, "");
     // At first, the browser can't get the new service worker.
     page.host_loses(Some("/service-worker.js"));

@@ -9,8 +9,8 @@ const RESULTS: &str = "one('.workshop .results')?.textContent";
 fn walk(browser: &mut OtherBrowser) {
     let site = Site::serve();
     let at = |path: &str| format!("{}{path}", site.address());
-    // This comes first, because only a visit without a service worker starts on parts.
-    browser.go(&at("lessons/paxos-one-value/"));
+    // This comes first, because only a visit without a service worker starts with a small program.
+    browser.go(&at("lessons/test-paxos/"));
     browser.until("!one('#static') && (one('[data-playing=true]') || void one('[data-main]')?.click())");
     browser.picture("first-visit");
 
@@ -19,7 +19,7 @@ fn walk(browser: &mut OtherBrowser) {
     browser.picture("start");
 
     // A lesson, and a link to its run.
-    browser.go(&at("#/lesson/raft-election?edition=1"));
+    browser.go(&at("#/lesson/test-election"));
     browser.until(
         "one('#app [data-done=true] [data-main=leave]')
             || void one('#app [data-playing=false] [data-main=run]')?.click()",
@@ -57,7 +57,7 @@ fn walk(browser: &mut OtherBrowser) {
     browser.picture("figure");
 
     // A lecture is zoomed. Cards have to be on the screen, where the pointer can reach them.
-    for path in ["#/lesson/raft-election?lecture", "#/lesson/what-can-go-wrong"] {
+    for path in ["#/lesson/test-election?lecture", "#/lesson/what-can-go-wrong"] {
         browser.go(&at(path));
         browser.until(
             "one('#app .seat') && [...document.querySelectorAll('#app .seat')].every(card => (box =>
@@ -68,7 +68,7 @@ fn walk(browser: &mut OtherBrowser) {
     browser.picture("puzzle");
 
     site.set_down(true);
-    browser.go(&at("#/lesson/raft-figure-8"));
+    browser.go(&at("#/lesson/majorities"));
     browser.until("one('#app [data-step]') && one('#app .seat')");
     site.set_down(false);
 
@@ -116,10 +116,10 @@ const AS_SAFARI: &str = "Object.defineProperty(navigator, 'vendor', { value: 'Ap
 #[browser_test(LAPTOP.still())]
 fn safari_warns_that_it_deletes_assigned_work(page: &Page) {
     page.before_each_page(AS_SAFARI);
-    page.go("#/lesson/raft-election");
+    page.go("#/lesson/test-election");
     page.see("[data-step]");
     assert_eq!(page.value("[window.asked, one('[data-storage-risk]')].some(Boolean)", Value::Null), false);
-    page.go("#/lesson/raft-election?assigned");
+    page.go("#/lesson/test-election?assigned");
     page.read("[data-storage-risk=week]", "Download a copy");
     assert_eq!(page.value("window.asked", Value::Null), true);
     page.must_be_accessible("the warning");
@@ -139,7 +139,7 @@ fn safari_warns_about_runs_and_drafts_and_its_download_brings_them_back(page: &P
     page.see(".sandbox [data-storage-risk=week]");
     assert_eq!(page.value("window.asked", Value::Null), Value::Null, "Firefox would ask the reader");
 
-    page.go("#/edit/raft-election");
+    page.go("#/edit/test-election");
     page.click("[data-action=copy-lesson]");
     page.see(".desk [data-storage-risk=week]");
     page.must_be_accessible("the editor's warning");

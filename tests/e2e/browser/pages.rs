@@ -18,8 +18,8 @@ fn the_text_shows_without_webassembly_and_does_not_shift(page: &Page) {
             "by breaking them",
             ".hero :is(h1, .lede, .go a), .sec > h2:not(#incidents-title), .unit:first-of-type h3",
         ),
-        ("lessons/raft-election/", "Raft", LESSON_TEXTS),
-        ("lessons/raft-replication/", "Raft", LESSON_TEXTS),
+        ("lessons/majorities/", "Quorums", LESSON_TEXTS),
+        ("lessons/never-deciding/", "FLP", LESSON_TEXTS),
         ("glossary/", "Glossary", "h1, dt"),
     ];
     page.expect_in_console("engine");

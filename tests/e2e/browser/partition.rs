@@ -28,7 +28,7 @@ fn cut_links_become_one_wall_once_they_separate_two_sides(page: &Page) {
 #[browser_test(LAPTOP.still())]
 #[ignore = "takes over 15 seconds"]
 fn a_server_can_cross_to_the_other_side(page: &Page) {
-    open_in_sandbox(page, "editions/1/raft-election", 6);
+    open_in_sandbox(page, "test-election", "cut-off-the-leader");
     for (server, side) in [("n1", "n1 and n5 can’t reach n2, n3 and n4"), ("n2", "n1, n2 and n5 can’t reach n3 and n4")]
     {
         page.select_card(server);
@@ -42,7 +42,7 @@ fn a_server_can_cross_to_the_other_side(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn in_a_puzzle_an_isolated_node_gets_a_fence_and_all_nodes_keep_their_places(page: &Page) {
-    page.go("#/lesson/zab-is-not-an-election");
+    page.go("#/lesson/test-logs?step=two-at-once");
     page.see(".seat[data-node=n3]");
     let places =
         || page.value("all('.seat').map(card => [card.offsetLeft, card.offsetTop, card.offsetHeight])", Value::Null);

@@ -195,7 +195,8 @@ fn html_and_unsafe_links_in_a_lesson_have_no_effect(page: &Page) {
         [a fine link](https://example.org/) and [out](JavaScript:window.owned=10) and [file](file:///etc/passwd) and [up](../x).\n\n\
         ## two-leaders\n### Two\nMore.\n\n## by-hand\n### Three\nMore.\n";
     page.see(".hero");
-    page.host_gives("/index.json", r#"{"units":[{"id":"locks","lessons":["try-it","raft-election"]}]}"#);
+    page.host_lists("locks", "test-election");
+    page.host_gives("/index.json", r#"{"units":[{"id":"locks","lessons":["try-it","test-election"]}]}"#);
     page.host_gives("/try-it/lesson.json", JSON);
     page.host_gives("/try-it/en.md", HOSTILE);
     page.reload();
@@ -219,5 +220,5 @@ fn html_and_unsafe_links_in_a_lesson_have_no_effect(page: &Page) {
     assert_eq!(page.value("window.owned ?? null", Value::Null), Value::Null, "a script in the lesson ran");
     assert_eq!(page.count(".screen :is(script, iframe, img, svg[onload])"), 0);
     page.go("#/");
-    page.read("[data-card=raft-election]", "Raft: electing a leader");
+    page.read("[data-card=test-election]", "A test election");
 }

@@ -1,7 +1,6 @@
 //! The protocols' pictures and the recap: moves by mouse and keyboard, recalled events, and accessibility.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, browser_test};
-use quorum_lesson::edition_folder;
 use serde_json::Value;
 
 use crate::{
@@ -12,20 +11,25 @@ use crate::{
     },
 };
 
-/// A lesson and its edition.
-type Edition = (&'static str, usize);
+/// The IDs of a lesson and of one of its steps.
+type Step = (&'static str, &'static str);
 
-const FIGURE_8: Edition = ("raft-figure-8", 3);
-const REFUND: Edition = ("refund-first", 1);
-const SCALING: Edition = ("scaling-too-late", 1);
-/// An edition for each kind of picture that's part of the seats.
-const ON_SEATS: [Edition; 4] = [FIGURE_8, ("fifth-server", 2), ("kubernetes-pod-twice", 1), REFUND];
+const FIGURE_8: Step = ("test-logs", "four-copies");
+const REFUND: Step = ("test-checkout", "overtake");
+const SCALING: Step = ("scaling-too-late", "the-sale");
+/// A step for each kind of picture that's part of the seats.
+const ON_SEATS: [Step; 4] = [FIGURE_8, ("test-paxos", "spoil-it"), ("kubernetes-pod-twice", "move-it"), REFUND];
 /// The same for the kinds that have their own drawing.
-const DRAWN: [Edition; 5] =
-    [("commit-wait", 2), ("fencing-tokens", 3), ("retry-storm", 2), ("slow-service", 1), SCALING];
+const DRAWN: [Step; 5] = [
+    ("commit-wait", "missing-rent"),
+    ("test-redlock", "leases"),
+    ("retry-storm", "rush-hour"),
+    ("slow-service", "one-team"),
+    SCALING,
+];
 
-fn open(page: &Page, (lesson, edition): Edition) {
-    page.go(&format!("#/lesson/{lesson}?edition={edition}"));
+fn open(page: &Page, (lesson, step): Step) {
+    page.go(&format!("#/lesson/{lesson}?step={step}"));
     page.see(&format!("[data-lesson={lesson}]"));
     page.see(".scene [data-node]");
     page.full_speed();
@@ -70,11 +74,11 @@ fn a_pictures_nodes_are_selected_by_mouse_and_by_keyboard(page: &Page) {
 #[browser_test(LAPTOP.dark().still(), PHONE.chinese().still())]
 #[ignore = "takes over 15 seconds"]
 fn every_kind_of_picture_is_accessible(page: &Page) {
-    for edition @ (lesson, number) in ON_SEATS.into_iter().chain(DRAWN) {
-        open(page, edition);
+    for place @ (lesson, step) in ON_SEATS.into_iter().chain(DRAWN) {
+        open(page, place);
         page.must_be_accessible(lesson);
-        open_in_sandbox(page, &edition_folder(lesson, number), 0);
-        if DRAWN.contains(&edition) {
+        open_in_sandbox(page, lesson, step);
+        if DRAWN.contains(&place) {
             page.open_view("picture");
             page.see(".drawer .subject [data-node]");
         }
@@ -95,7 +99,7 @@ fn the_first_lesson_loads_neither_the_pictures_styles_nor_the_workshop(page: &Pa
 
 #[browser_test(LAPTOP.still())]
 fn a_flow_shows_its_cut_links_and_a_silent_worker_is_not_booting(page: &Page) {
-    page.go("#/lesson/scaling-too-late?edition=1&step=false-calm");
+    page.go("#/lesson/scaling-too-late?step=idle-in-an-outage");
     page.click("[data-move=cut-users]");
     page.read(".stream.blocked", "cut off");
     page.click("[data-action=undo-move]");
@@ -122,7 +126,7 @@ fn a_double_click_only_delays_a_message_once(page: &Page) {
 
 #[browser_test(PHONE.still())]
 fn a_phone_shows_the_damage_in_a_turns_database(page: &Page) {
-    page.go("#/lesson/unheard-order?edition=1&step=you-charge&beat=1");
+    page.go("#/lesson/test-checkout?step=you-charge&beat=1");
     page.see(".seat .disk");
     page.hurry();
     answer(page, "key-after-charge");

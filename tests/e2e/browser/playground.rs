@@ -28,7 +28,7 @@ fn open(page: &Page, address: &str) {
 
 #[browser_test(PHONE.dark().still())]
 fn a_new_server_takes_one_arc_but_changes_most_remainders(page: &Page) {
-    open(page, "#/lesson/modulo-vs-ring?step=thousand-keys");
+    open(page, "#/lesson/test-ring?step=thousand-keys");
     let (gains, moved) = effect(page, || page.tap(".servers .outside"));
     assert!(moved > 0 && gains == [-moved, 0, 0, 0, moved], "{gains:?}");
     page.must_be_accessible("the ring");
@@ -41,7 +41,7 @@ fn a_new_server_takes_one_arc_but_changes_most_remainders(page: &Page) {
 #[browser_test(LAPTOP.still())]
 fn dragging_a_server_only_trades_keys_with_the_next_one(page: &Page) {
     const N3: &str = ".handles [aria-label=Lima]";
-    open(page, "#/lesson/virtual-nodes?step=even-by-hand");
+    open(page, "#/lesson/test-ring?step=even-by-hand");
     let center = "(({ x, y, width, height }) => [x + width / 2, y + height / 2])(one(arg).getBoundingClientRect())";
     let place = |css: &str| serde_json::from_value::<(f64, f64)>(page.value(center, css)).expect("two numbers");
     let (x, y) = place("ring-playground svg");

@@ -5,17 +5,22 @@ use serde_json::Value;
 
 use crate::walk::screen::{answer, leave_step, play_step};
 
-const KEY: &str = "quorum.progress.raft-election";
-const CARD: &str = "[data-card=raft-election]";
+const KEY: &str = "quorum.progress.test-election";
+const CARD: &str = "[data-card=test-election]";
 
 /// Reads a key from local storage.
 fn stored(page: &Page, key: &str) -> Option<String> {
     page.value("localStorage.getItem(arg)", key).as_str().map(str::to_owned)
 }
 
+/// Puts the lesson on the start page, in the unit that a newcomer sees.
+fn list(page: &Page) {
+    page.host_lists("remote-calls", "test-election");
+}
+
 /// Completes the lesson's first two steps.
 fn complete_two_steps(page: &Page) {
-    page.go("#/lesson/raft-election?edition=1");
+    page.go("#/lesson/test-election");
     page.see("[data-step=first-leader]");
     page.full_speed();
     leave_step(page);
@@ -25,7 +30,8 @@ fn complete_two_steps(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn progress_survives_a_reload_and_a_closed_tab(page: &Page) {
-    page.go("#/lesson/raft-election?edition=1");
+    list(page);
+    page.go("#/lesson/test-election");
     page.see("[data-step=first-leader]");
     assert_eq!(stored(page, KEY), None, "opening a lesson doesn't save progress");
     complete_two_steps(page);
@@ -40,7 +46,7 @@ fn progress_survives_a_reload_and_a_closed_tab(page: &Page) {
 
     page.go_to_step("crash-the-leader");
     page.see("[data-step=crash-the-leader]");
-    page.in_new_tab("#/lesson/raft-election?edition=1");
+    page.in_new_tab("#/lesson/test-election");
     page.see("[data-step=crash-the-leader]");
     page.see("[data-step=crash-the-leader][data-done=false]");
     page.go("#/");
@@ -51,7 +57,7 @@ fn progress_survives_a_reload_and_a_closed_tab(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn a_wrong_first_answer_survives_a_reload(page: &Page) {
-    page.go("#/lesson/raft-election?edition=1");
+    page.go("#/lesson/test-election");
     page.store(KEY, r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#);
     page.reload();
     page.see("[data-step=one-leader-a-term]");
@@ -84,11 +90,12 @@ fn two_tabs_do_not_overwrite_each_others_progress(page: &Page) {
 /// The first storage format is still supported. Completed steps are kept even if the lesson's steps have changed.
 #[browser_test(LAPTOP.still())]
 fn older_progress_is_read(page: &Page) {
+    list(page);
     page.see(".units a");
     page.store(KEY, r#"{"step":2,"done":2,"of":8}"#);
     page.reload();
     page.read(CARD, "step 3 of 10");
-    page.go("#/lesson/raft-election?edition=1");
+    page.go("#/lesson/test-election");
     page.see("[data-step=crash-the-leader]");
 
     page.store(KEY, r#"{"format":2,"done":["first-leader","heal","gone-by-now"],"open":"gone-by-now"}"#);
@@ -105,6 +112,7 @@ fn older_progress_is_read(page: &Page) {
 /// The focus stays in the same place on the card.
 #[browser_test(LAPTOP.still())]
 fn a_reset_from_the_card_can_be_undone(page: &Page) {
+    list(page);
     page.see(".units a");
     page.see_no("[data-action=forget]");
     let text = r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#;
@@ -158,7 +166,8 @@ fn starting_a_lesson_over_asks_for_confirmation(page: &Page) {
 /// The page reports the problem, keeps a copy of the corrupt data, and continues to work.
 #[browser_test(LAPTOP.still())]
 fn corrupt_progress_is_reported_and_backed_up(page: &Page) {
-    const BACKUP_KEY: &str = "quorum.progress.raft-election.damaged";
+    const BACKUP_KEY: &str = "quorum.progress.test-election.damaged";
+    list(page);
     page.see(".units a");
     let damaged = r#"{"format":2,"done":["first-leader""#;
     page.store(KEY, damaged);
@@ -210,14 +219,15 @@ fn full_or_blocked_storage_is_reported_once() {
 /// A broken lesson's card shows the file, the position and how to fix it. The rest of the page works.
 #[browser_test(LAPTOP.still())]
 fn a_broken_lesson_does_not_affect_the_others(page: &Page) {
+    list(page);
     page.see(".units a");
     page.host_gives(
         "/index.json",
-        r#"{"units":[{"id":"of-ours","lessons":["bad-words","raft-election"]},{"id":"locks","lessons":["bad-json","../x","nowhere"]}]}"#,
+        r#"{"units":[{"id":"of-ours","lessons":["bad-words","test-election"]},{"id":"locks","lessons":["bad-json","../x","nowhere"]}]}"#,
     );
     page.host_gives("/bad-json/lesson.json", "{\n  \"format\": 1,\n  \"id\": 7\n}");
     page.host_gives("/bad-json/en.md", "# Title");
-    page.host_gives("/bad-words/lesson.json", &page.site_file("lessons/raft-election/lesson.json"));
+    page.host_gives("/bad-words/lesson.json", &page.site_file("lessons/test-election/lesson.json"));
     page.host_gives("/bad-words/en.md", "## first-leader\n### A title\n");
     page.host_loses(Some("/nowhere/lesson.json"));
     page.reload();
@@ -228,10 +238,10 @@ fn a_broken_lesson_does_not_affect_the_others(page: &Page) {
     );
     page.read("[data-card='../x'] [role=alert]", "“../x” in lessons/index.json");
     page.read("[data-card=nowhere] [role=alert]", "lessons/nowhere/lesson.json couldn’t be loaded (error 404)");
-    page.read(CARD, "Raft: electing a leader");
+    page.read(CARD, "A test election");
     page.read("[data-unit=of-ours] h3", "of-ours");
     page.must_be_accessible("the start page with broken lessons");
-    page.read(".hero .btn.primary", "Start “Raft: electing a leader”");
+    page.read(".hero .btn.primary", "Start “A test election”");
     page.go("#/lesson/bad-json");
     page.read(".notice", "bad-json/lesson.json: line 3, column 9");
     page.click(".notice a.btn");

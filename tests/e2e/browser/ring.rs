@@ -8,8 +8,7 @@ use crate::{
     walk::screen::{answer, leave_step, play_step, wait_for_stop},
 };
 
-const MODULO: &str = "editions/1/modulo-vs-ring";
-const BEFORE_ONE_LESS: [&str; 6] = ["nobody-is-asked", "one-more", "monotone", "the-circle", "leave", "one-more-again"];
+const LESSON: &str = "test-ring";
 
 /// Opens a consistent hashing sandbox and stores two keys.
 fn store_two_keys(page: &Page) {
@@ -90,7 +89,7 @@ fn the_ring_is_accessible_and_the_bar_chart_matches_its_table(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn a_new_step_returns_to_its_first_view(page: &Page) {
-    page.open_step("virtual-nodes", &[], "one-point-each");
+    page.open_step(LESSON, "one-point-each");
     page.click(".subjects [data-view=holdings]");
     page.see("[data-open-view=holdings]");
     page.full_speed();
@@ -100,7 +99,7 @@ fn a_new_step_returns_to_its_first_view(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn the_keys_that_have_moved_stay_marked_after_another_view(page: &Page) {
-    open_in_sandbox(page, MODULO, 1);
+    open_in_sandbox(page, LESSON, "one-more");
     page.click(".subjects [data-view=ring]");
     page.see(".buckets [data-key=p]");
     assert_eq!(page.count(".buckets .moved"), 0);
@@ -121,13 +120,13 @@ fn the_keys_that_have_moved_stay_marked_after_another_view(page: &Page) {
 fn without_a_ring_every_key_is_on_its_servers_card(page: &Page) {
     const KEYS_BY_SERVER: &str =
         "all('.seat[data-node^=n] .plain .thing b').map(keys => keys.textContent.split(' ').sort().join('')).join(' ')";
-    open_in_sandbox(page, MODULO, 1);
+    open_in_sandbox(page, LESSON, "one-more");
     assert_eq!(page.until("the keys", KEYS_BY_SERVER, Value::Null), "bcjlp efhn gko adim");
 }
 
 #[browser_test(LAPTOP.still())]
 fn a_lesson_draws_a_simple_ring_and_marks_the_keys_that_moved(page: &Page) {
-    page.open_step("modulo-vs-ring", &BEFORE_ONE_LESS[..5], "one-more-again");
+    page.open_step(LESSON, "one-more-again");
     page.see(".simple-ring");
     page.full_speed();
     answer(page, "few");
@@ -144,7 +143,7 @@ fn with_key_mod_n_a_lesson_moves_the_keys_between_boxes(page: &Page) {
     const KEYS_BY_BOX: &str = "all('.bucket rect').map(rect => rect.getBoundingClientRect()).map(box => all('.buckets .key')
         .filter(key => (at => at.left > box.left && at.right < box.right && at.top > box.top)(key.getBoundingClientRect()))
         .map(key => key.dataset.key).sort().join('')).join(' ') === arg";
-    page.open_step("modulo-vs-ring", &BEFORE_ONE_LESS[..1], "one-more");
+    page.open_step(LESSON, "one-more");
     page.until("the keys on four servers", KEYS_BY_BOX, "bcjlp efhn gko adim ");
     page.full_speed();
     answer(page, "most");
@@ -158,7 +157,7 @@ fn with_key_mod_n_a_lesson_moves_the_keys_between_boxes(page: &Page) {
 fn a_double_click_only_removes_a_server_once(page: &Page) {
     const DOUBLE_CLICK: &str = "(button => [1, 2].map(detail =>
         button.dispatchEvent(new MouseEvent('click', { bubbles: true, detail }))))(one('[data-node=n4] [data-move=invoke]'))";
-    page.open_step("modulo-vs-ring", &BEFORE_ONE_LESS, "one-less");
+    page.open_step(LESSON, "one-less");
     let before = page.clock().event;
     page.read("[data-node=n4] [data-move=invoke]", "Remove n4");
     page.value(DOUBLE_CLICK, Value::Null);
@@ -170,7 +169,7 @@ fn a_double_click_only_removes_a_server_once(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn a_servers_card_removes_it_from_the_ring_and_adds_it_again(page: &Page) {
-    open_in_sandbox(page, MODULO, 6);
+    open_in_sandbox(page, LESSON, "one-less");
     page.full_speed();
     for (words, request) in [("Remove n4", "leave"), ("Add n4", "join")] {
         let button = format!(".narration [data-act='invoke c1 {request} n4']");
@@ -185,11 +184,9 @@ fn a_servers_card_removes_it_from_the_ring_and_adds_it_again(page: &Page) {
 
 #[test]
 fn clicking_a_server_in_the_boxes_or_on_the_ring_answers_a_prediction() {
-    for (done, step, server, screen) in
-        [(&[][..], "nobody-is-asked", "rect", LAPTOP), (&BEFORE_ONE_LESS[..3], "the-circle", "text", PHONE)]
-    {
+    for (step, server, screen) in [("nobody-is-asked", "rect", LAPTOP), ("the-circle", "text", PHONE)] {
         visit("ring-answer", screen, |page| {
-            page.open_step("modulo-vs-ring", done, step);
+            page.open_step(LESSON, step);
             wait_for_stop(page);
             let words = page.text("[data-answer=n3]");
             page.click(&format!("[data-point=n3] {server}"));

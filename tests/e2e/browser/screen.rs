@@ -9,15 +9,14 @@ use crate::{
 };
 
 fn open(page: &Page, lesson: &str, step: &str) {
-    let separator = if lesson.contains('?') { '&' } else { '?' };
-    page.go(&format!("#/lesson/{lesson}{separator}step={step}"));
+    page.go(&format!("#/lesson/{lesson}?step={step}"));
     page.see(&format!(".screen[data-step={step}] .seat"));
     prepare(page);
 }
 
 #[browser_test(LAPTOP.still())]
 fn a_reload_keeps_the_moves_of_a_lessons_first_step(page: &Page) {
-    page.go("#/lesson/what-can-go-wrong?edition=2");
+    page.go("#/lesson/test-shop");
     page.see(".letter.in-hand");
     page.click("[data-move=drop]:enabled");
     page.until("the attempt to be kept", "sessionStorage.length === 1", Value::Null);
@@ -30,7 +29,7 @@ fn a_reload_keeps_the_moves_of_a_lessons_first_step(page: &Page) {
 
 #[browser_test(SHORT_PHONE.dark().still())]
 fn time_continues_after_a_move_on_a_letter_and_a_reload_keeps_the_moves(page: &Page) {
-    open(page, "paxos-one-value", "spoil-it");
+    open(page, "test-paxos", "spoil-it");
     page.read(".letter.in-hand", "Accept pizza, 1.Oslo");
     page.must_be_accessible("a held letter");
     let start = page.clock().event;
@@ -58,7 +57,7 @@ fn time_continues_after_a_move_on_a_letter_and_a_reload_keeps_the_moves(page: &P
 
 #[browser_test(LAPTOP.still())]
 fn without_a_move_time_passes_each_note_and_the_story_keeps_them(page: &Page) {
-    open(page, "paxos-one-value", "order-pizza");
+    open(page, "test-paxos", "order-pizza");
     press_main(page, "start");
     page.read("[data-playing=false] .news", "dinner is settled");
     for note in ["Phase 1", "promises to reject", "Phase 2", "announces"] {
@@ -82,13 +81,13 @@ fn without_a_move_time_passes_each_note_and_the_story_keeps_them(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn a_reboot_wipes_the_memory_and_keeps_the_disk(page: &Page) {
-    open(page, "paxos-one-value", "forget-a-promise");
+    open(page, "test-paxos", "forget-a-promise");
     page.read("[data-node=n3] .memory", "Promised 1.Oslo");
     page.click("[data-node=n3] [data-move=reboot-n3]");
     page.see_no("[data-node=n3] .memory");
     page.see("[data-node=n4] .memory");
 
-    open(page, "raft-election", "two-at-once");
+    open(page, "test-logs", "two-at-once");
     page.see_no(".move-bar [data-move=crash], .tap");
     page.click("[data-node=n3] [data-move=crash]");
     page.read("[data-node=n3][data-status=down] .disk", "Term 1");
@@ -127,12 +126,12 @@ fn cards_on_a_phone_show_cut_links_old_values_and_labels(page: &Page) {
     );
     page.see_no("[data-status=deaf]");
 
-    open(page, "zab-primary-order", "keep-the-gift");
+    open(page, "test-zab", "keep-the-gift");
     page.see("[data-node=n3] .thing small");
     wait_for_stop(page);
     must_be_readable(page);
 
-    open(page, "stale-cache?edition=3", "new-price");
+    open(page, "test-cache", "new-price");
     page.click("[data-move=raise]");
     go_on_until(page, "the old copy", "one('[data-node=n1] [data-state=outdated]') != null");
     must_be_readable(page);
@@ -140,7 +139,7 @@ fn cards_on_a_phone_show_cut_links_old_values_and_labels(page: &Page) {
 
 #[browser_test(PHONE.still())]
 fn a_note_waits_for_the_last_move_and_a_retry_starts_the_story_again(page: &Page) {
-    open(page, "stale-cache?edition=3", "old-price");
+    open(page, "test-cache", "old-price");
     let (introduction, start) = (page.text(".thought"), page.clock().event);
     page.click("[data-move=delay]");
     page.read("[data-playing=false] .earlier", "You’re the network");
@@ -153,12 +152,12 @@ fn a_note_waits_for_the_last_move_and_a_retry_starts_the_story_again(page: &Page
 
 #[browser_test(PHONE.still())]
 fn a_tap_reconnects_a_cut_link_or_lets_a_held_letter_pass(page: &Page) {
-    open(page, "eventual-consistency?edition=2", "lost-date");
+    open(page, "test-logs", "one-link");
     page.tap("button.cut-mark");
     page.see_no(".cut-mark");
     assert!(page.events().contains(&"heal n1|n2".to_owned()));
 
-    open(page, "what-can-go-wrong?edition=2", "pay-twice");
+    open(page, "test-shop", "pay-twice");
     page.tap(".letter.in-hand[data-message='c1>n1 Call#1']");
     page.see(".letter.in-hand[data-message='n1>c1 Reply#1']");
 }

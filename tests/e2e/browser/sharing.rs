@@ -149,7 +149,7 @@ fn a_recording_is_saved_picked_and_dropped(page: &Page) {
     page.drop_text("run.json", &json);
     page.see(&format!(".sandbox[data-digest='{}']", state.digest));
     assert_eq!(RunState::of(page), state);
-    page.go("#/lesson/raft-election?edition=1");
+    page.go("#/lesson/test-election");
     page.see(".screen .seat");
     page.drop_paths(&[&file]);
     page.until("the recorded run", "one('.sandbox')?.dataset.digest === arg", state.digest.as_str());
@@ -249,10 +249,10 @@ fn a_damaged_link_shows_an_error_and_a_way_to_continue(page: &Page) {
         page.click("a.btn[href$='#/sandbox']");
         page.see(".sandbox [data-main]");
     }
-    page.go("#/lesson/raft-election/1Zg");
+    page.go("#/lesson/majorities/1Zg");
     page.see(".notice [role=alert]");
     page.must_be_accessible("a damaged link");
-    page.click("a.btn[href$='/lessons/raft-election/']");
+    page.click("a.btn[href$='/lessons/majorities/']");
     page.see(".seat");
 }
 
@@ -295,7 +295,7 @@ fn an_embed_plays_a_run_from_its_first_move_to_the_cursor(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn an_embed_of_a_lessons_run_has_its_names(page: &Page) {
-    page.go("#/lesson/what-can-go-wrong?edition=2");
+    page.go("#/lesson/test-shop");
     page.see(".letter.in-hand");
     let start = page.clock().event;
     page.hurry();

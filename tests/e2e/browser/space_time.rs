@@ -246,7 +246,7 @@ fn the_diagram_can_be_saved_as_a_picture_and_as_a_log(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn names_from_a_lesson_fit_next_to_their_lanes(page: &Page) {
-    page.go("#/lesson/refund-first?edition=1&step=no-rollback");
+    page.go("#/lesson/test-checkout");
     page.open_drawer("timeline");
     page.read(".diagram-names", "Payments");
     let fits = "(names => [...names.querySelectorAll('.name')].every(name =>
@@ -267,7 +267,7 @@ fn a_long_badge_is_whole_on_a_phone(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn events_and_messages_show_logical_clocks(page: &Page) {
-    page.go("#/lesson/vector-clocks?edition=1");
+    page.go("#/lesson/test-clocks");
     page.see(".screen[data-step=one-counter-per-node]");
     wait_for_stop(page);
     press_main(page, "start");
@@ -286,10 +286,10 @@ fn events_and_messages_show_logical_clocks(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn a_snapshots_cut_goes_through_every_lane(page: &Page) {
-    page.open_step("moving-money", &["too-little", "too-much"], "markers");
+    page.open_step("moving-money", "markers");
     answer(page, "twenty");
     go_on_until(page, "the end of the step", "main === 'leave'");
-    page.click("[data-view=space-time]");
+    page.open_view("space-time");
     page.see("[data-cut='1']");
     assert_eq!(page.value("one('[data-cut]').getAttribute('d').match(/v/g).length", Value::Null), 2);
 }

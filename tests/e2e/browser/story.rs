@@ -11,16 +11,13 @@ use crate::walk::{
     screen::{go_on_until, wait_for_stop},
 };
 
-pub const BEFORE_SPLIT_VOTE: [&str; 3] = ["first-leader", "one-leader-a-term", "crash-the-leader"];
-
-/// Opens the sandbox with the run at which a step starts. `folder` is the lesson's, such as `editions/1/quorums`.
-pub fn open_in_sandbox(page: &Page, folder: &str, step: usize) {
-    let end = if folder.starts_with("editions/") { ".json" } else { "/lesson.json" };
-    let json = site_file(&format!("lessons/{folder}{end}"));
-    let id = Lesson::parse(&json).expect("a lesson").id;
+/// Opens the sandbox with the run at which a lesson's step starts.
+pub fn open_in_sandbox(page: &Page, lesson: &str, step: &str) {
+    let json = site_file(&format!("lessons/{lesson}/lesson.json"));
+    let index = Lesson::parse(&json).expect("a lesson").steps.iter().position(|other| other.id() == step).expect(step);
     let mut lab = quorum_tests::engine();
-    lab.ask(Command::OpenLesson(LessonSource::new(&id, &json))).expect("it opens");
-    let scene = lab.ask(Command::Step { index: step as u32 }).expect("the step");
+    lab.ask(Command::OpenLesson(LessonSource::new(lesson, &json))).expect("it opens");
+    let scene = lab.ask(Command::Step { index: index as u32 }).expect("the step");
     let Ok(Reply::Recording(saved)) = lab.handle(Command::Save) else { panic!("no recording") };
     let run = Recording { lesson: None, step: None, step_from: None, ..Recording::parse(&saved).expect("a run") };
     page.go("#/nowhere");
@@ -32,13 +29,12 @@ pub fn open_in_sandbox(page: &Page, folder: &str, step: usize) {
 
 /// Opens five Raft servers in the sandbox, of which n3 starts the first election.
 fn open_election(page: &Page) {
-    open_in_sandbox(page, "editions/1/raft-election", 0);
+    open_in_sandbox(page, "test-election", "first-leader");
 }
 
 #[browser_test(LAPTOP.still())]
 fn a_run_that_ends_before_its_goal_says_what_to_do(page: &Page) {
-    page.store("quorum.progress.redlock-and-the-pause", r#"{"format":2,"done":["three-of-five"]}"#);
-    page.go("lessons/redlock-and-the-pause/?edition=1");
+    page.go("lessons/test-redlock/");
     page.see("[data-step=one-crash] .seat");
     page.full_speed();
     go_on_until(page, "the end of the run", "main === 'wait'");
@@ -81,7 +77,7 @@ fn after_fast_playback_the_caption_is_about_the_last_event(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn a_lesson_only_names_branches_in_its_drawer(page: &Page) {
-    page.open_step("raft-election", &[], "first-leader");
+    page.open_step("test-election", "first-leader");
     page.press("ArrowRight");
     page.at_event(1);
     page.see_no(".branches");
@@ -91,7 +87,7 @@ fn a_lesson_only_names_branches_in_its_drawer(page: &Page) {
 
 #[browser_test(PHONE.still())]
 fn a_click_on_a_server_answers_a_prediction(page: &Page) {
-    page.open_step("raft-election", &BEFORE_SPLIT_VOTE, "split-vote");
+    page.open_step("test-election", "split-vote");
     wait_for_stop(page);
     page.see(".answer-list");
     assert_eq!(page.count(".seat .tap"), 2, "only n2 and n5 are answers");
@@ -103,14 +99,14 @@ fn a_click_on_a_server_answers_a_prediction(page: &Page) {
 
 #[browser_test(LAPTOP.still(), PHONE.still())]
 fn a_clients_card_says_which_servers_it_cannot_reach(page: &Page) {
-    open_in_sandbox(page, "editions/1/redlock-and-the-pause", 1);
+    open_in_sandbox(page, "test-redlock", "one-crash");
     page.read("[data-node=c1][data-status=deaf]", "can’t hear n4 and n5");
     page.read("[data-node=c2][data-status=deaf]", "can’t hear n1 and n2");
 }
 
 #[browser_test(LAPTOP.still())]
 fn fast_playback_stops_at_a_violation_that_is_over_after_a_moment(page: &Page) {
-    page.open_step("redlock-and-the-pause", &["three-of-five"], "one-crash");
+    page.open_step("test-redlock", "one-crash");
     perform(page, "crash n3");
     perform(page, "restart n3");
     page.see_no("[data-verdict]");
@@ -126,22 +122,25 @@ fn each_protocol_places_its_nodes_by_their_roles() {
     // The nodes from top to bottom, with a bar between two heights.
     const ROWS: &str = "Object.values(Object.groupBy(all('.seat'), card => card.matches('.upper > *')))
         .map(row => row.map(node => node.dataset.node).join(' ')).join(' | ')";
-    for (lesson, rows) in [
-        ("paxos-one-value", "c1 n1 n2 c2 | n3 n4 n5"),
-        ("redlock-and-the-pause", "c1 n6 c2 | n1 n2 n3 n4 n5"),
-        ("two-phase-commit", "c1 n1 | n2 n3"),
+    for (lesson, step, rows) in [
+        ("test-paxos", "order-pizza", "c1 n1 n2 c2 | n3 n4 n5"),
+        ("test-redlock", "leases", "c1 n6 c2 | n1 n2 n3 n4 n5"),
     ] {
         visit("places", LAPTOP.still(), |page| {
-            open_in_sandbox(page, &format!("editions/1/{lesson}"), 0);
-
+            open_in_sandbox(page, lesson, step);
             assert_eq!(page.value(ROWS, Value::Null), rows, "{lesson}");
         });
     }
+    visit("places", LAPTOP.still(), |page| {
+        page.open_ready_sandbox("two-phase-commit");
+        page.set_up(3, 1, "");
+        assert_eq!(page.value(ROWS, Value::Null), "c1 n1 | n2 n3", "two-phase commit");
+    });
 }
 
 #[browser_test(Screen { width: 320, ..PHONE }.still())]
 fn long_code_wraps_in_a_lessons_text(page: &Page) {
-    page.open_step("modulo-vs-ring", &[], "nobody-is-asked");
+    page.open_step("test-ring", "nobody-is-asked");
     go_on_until(page, "the code", "one('.thought pre') != null");
     page.value("all('.thought code').forEach(code => code.append('_and_a_long_name'.repeat(8)))", Value::Null);
     let too_wide = "all('.narration, .thought, .thought pre').filter(box => box.scrollWidth > box.clientWidth).length";

@@ -86,9 +86,9 @@ fn lanes_show_whole_names_and_line_up_with_their_cursor_and_axis(page: &Page) {
     const LEFT_EDGES: &str = "new Set(all('.lane-track, .lane-over, .lane-axis svg')
         .map(part => Math.round(part.getBoundingClientRect().left))).size";
     const CUT_NAMES: &str = "all('.lane-row > b').filter(name => name.scrollWidth > name.clientWidth).length";
-    page.go("#/lesson/paxos-ballots");
+    page.go("#/lesson/test-paxos?step=spoil-it");
     page.open_view("ballots");
-    page.read(".lane-row > b", "App B");
+    page.read(".lane-row > b", "La Paz");
     assert_eq!(page.value(LEFT_EDGES, Value::Null), 1);
     assert_eq!(page.value(CUT_NAMES, Value::Null), 0);
 }
@@ -106,15 +106,15 @@ fn views_work_on_a_phone(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn a_step_starts_in_its_own_view_and_hides_the_others(page: &Page) {
-    page.go("#/lesson/virtual-nodes?edition=1");
+    page.go("#/lesson/test-ring?step=one-point-each");
     page.see("[data-open-view=ring]");
     assert_eq!(page.count(".subjects [data-view]"), 2);
     page.see_no("[data-view=placements]");
     page.open_drawer("timeline");
     page.see(".drawer [data-view=placements]");
 
-    let file = "lessons/editions/1/modulo-vs-ring.json";
-    page.go("#/lesson/modulo-vs-ring?edition=1");
+    let file = "lessons/test-ring/lesson.json";
+    page.go("#/lesson/test-ring?step=nobody-is-asked");
     page.see("[data-step=nobody-is-asked]");
     page.see(".buckets");
     page.read("[data-view=ring]", "Keys");

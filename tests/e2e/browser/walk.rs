@@ -9,6 +9,7 @@ use quorum_lesson::{Curriculum, HandIn, Lesson, StepTask, edition_file};
 use serde_json::json;
 
 pub use controls::{perform, press_move, turn_dial};
+pub use quorum_e2e::progress_key;
 
 /// The name for lessons that give each student their own seed.
 const STUDENT: &str = "Ada";
@@ -21,14 +22,6 @@ pub fn curriculum() -> Curriculum {
 /// Reads one of the site's lessons.
 pub fn lesson(id: &str) -> Lesson {
     Lesson::parse(&site_file(&format!("lessons/{id}/lesson.json"))).unwrap_or_else(|fault| panic!("{id}: {fault}"))
-}
-
-/// Where the browser stores the progress in a lesson.
-pub fn progress_key(lesson: &Lesson) -> String {
-    match lesson.edition() {
-        1 => format!("quorum.progress.{}", lesson.id),
-        edition => format!("quorum.progress.{}.{edition}", lesson.id),
-    }
 }
 
 /// The address that links use for a lesson.

@@ -165,7 +165,7 @@ fn asking_why_works_on_a_phone(page: &Page) {
 
 #[browser_test(LAPTOP.still())]
 fn closing_the_drawer_closes_the_answer(page: &Page) {
-    page.open_step("raft-election", &[], "first-leader");
+    page.open_step("test-election", "first-leader");
     page.press("ArrowRight");
     page.at_event(1);
     page.press("y");

@@ -1,8 +1,9 @@
 //! Page helpers for the lab's controls and concepts: leaders, branches, events and cards.
 
+use quorum_lesson::{Lesson, Step};
 use serde_json::{Value, json};
 
-use crate::Page;
+use crate::{Page, site_file};
 
 /// A leader and its term.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,6 +36,14 @@ pub struct Branch {
     pub here: bool,
 }
 
+/// Where the browser stores the progress in a lesson.
+pub fn progress_key(lesson: &Lesson) -> String {
+    match lesson.edition() {
+        1 => format!("quorum.progress.{}", lesson.id),
+        edition => format!("quorum.progress.{}.{edition}", lesson.id),
+    }
+}
+
 impl Page {
     /// Goes to Raft's sandbox, and to the start of its run.
     #[track_caller]
@@ -51,12 +60,13 @@ impl Page {
         self.see(".sandbox .scene [data-node]");
     }
 
-    /// Opens a lesson's first edition at a step. The steps in `done` count as done.
+    /// Opens a lesson at a step. The steps before it count as done.
     #[track_caller]
-    pub fn open_step(&self, lesson: &str, done: &[&str], step: &str) {
-        let progress = serde_json::json!({ "format": 2, "done": done, "open": step }).to_string();
-        self.store(&format!("quorum.progress.{lesson}"), &progress);
-        self.go(&format!("#/lesson/{lesson}?edition=1"));
+    pub fn open_step(&self, lesson: &str, step: &str) {
+        let parsed = Lesson::parse(&site_file(&format!("lessons/{lesson}/lesson.json"))).expect("a lesson");
+        let done = Vec::from_iter(parsed.steps.iter().map(Step::id).take_while(|id| *id != step));
+        self.store(&progress_key(&parsed), &json!({ "format": 2, "done": done, "open": step }).to_string());
+        self.go(&format!("#/lesson/{lesson}"));
         self.see(&format!("[data-step={step}]"));
         self.see(".seat, [data-open-view]");
     }

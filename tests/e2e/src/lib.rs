@@ -1,8 +1,9 @@
 //! Drives the built site in a real browser.
 //!
-//! `site.rs` serves the site locally, and `driver.rs` controls a tab in Chromium. Tests use both through a
-//! [`Page`], which waits for conditions while there's progress (`patience.rs`). Every test also checks that the console
-//! has no warnings or errors, that no text is missing, and that every requested file exists. The tests are in `browser/`.
+//! `site.rs` serves the site locally, with the tests' own lessons (`fixtures.rs`), and `driver.rs` controls a tab in
+//! Chromium. Tests use both through a [`Page`], which waits for conditions while there's progress (`patience.rs`). Every
+//! test also checks that the console has no warnings or errors, that no text is missing, and that every requested file
+//! exists. The tests are in `browser/`.
 //!
 //! By design, tests don't rely on sleeps, aren't retried, and don't look inside the page's engine. They use only what a
 //! user sees and the `data-` attributes that locate it. A test can open a saved file with its own engine.
@@ -11,6 +12,7 @@ mod axe;
 mod devtools;
 mod driver;
 mod first_screen;
+mod fixtures;
 mod input;
 mod lab;
 mod other_browsers;
@@ -21,7 +23,7 @@ mod pool;
 mod site;
 mod stopwatch;
 
-pub use lab::{Branch, Clock, Leader};
+pub use lab::{Branch, Clock, Leader, progress_key};
 pub use other_browsers::OtherBrowser;
 pub use page::{Page, explore, visit};
 pub use palette::palette;

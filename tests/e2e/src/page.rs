@@ -235,6 +235,11 @@ impl Page {
         self.site.give(suffix, text);
     }
 
+    /// Makes the host list one of the tests' own lessons on the start page, at the end of this unit.
+    pub fn host_lists(&self, unit: &str, lesson: &str) {
+        self.site.list(unit, lesson);
+    }
+
     /// Makes the host wait before it answers requests for paths with this suffix.
     pub fn host_delays(&self, suffix: &str, delay: Duration) {
         self.site.delay(suffix, delay);
@@ -259,7 +264,7 @@ impl Page {
         self.site.requested()
     }
 
-    /// Reads a file from the built site. `path` is relative to the site's folder.
+    /// Reads a file of the built site, or of one of the tests' own lessons. `path` is relative to the site's folder.
     pub fn site_file(&self, path: &str) -> String {
         site_file(path)
     }

@@ -12,6 +12,8 @@ use std::{
 use quorum_http::{MISSING_PAGE, Response, Server};
 use zlib_rs::{DeflateConfig, ReturnCode, compress_bound, compress_slice};
 
+use crate::fixtures;
+
 /// Tests change what the host answers, so the browser mustn't keep it.
 const NO_STORE: (&str, &str) = ("Cache-Control", "no-store");
 
@@ -100,9 +102,14 @@ pub fn site_path() -> String {
     folder().1
 }
 
-/// Reads a file of the built site. `path` is relative to the site's folder.
+/// The folder that has this path of the site: the built site's, unless the path is in one of the tests' own lessons.
+fn folder_with<'a>(site: &'a Path, path: &str) -> &'a Path {
+    if fixtures::has(path) { Path::new(fixtures::FOLDER) } else { site }
+}
+
+/// Reads a file of the built site, or of one of the tests' own lessons. `path` is relative to the site's folder.
 pub fn site_file(path: &str) -> String {
-    let file = folder().0.join(path);
+    let file = folder_with(&folder().0, path).join(path);
     fs::read_to_string(&file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))
 }
 
@@ -169,6 +176,11 @@ impl Site {
     /// Serves this text for paths with this suffix from now on, whether or not the file exists.
     pub fn give(&self, end: &str, text: &str) {
         self.host.state().overrides.push((end.to_owned(), text.as_bytes().to_vec()));
+    }
+
+    /// Puts one of the tests' own lessons at the end of a unit on the start page, from now on.
+    pub fn list(&self, unit: &str, lesson: &str) {
+        fixtures::listing(&self.host.folder, unit, lesson).iter().for_each(|(path, text)| self.give(path, text));
     }
 
     /// Undoes [`Site::give`].
@@ -292,8 +304,9 @@ impl Host {
         let found = file.strip_prefix(&self.base).and_then(|file| {
             let published = self.state().published.get(file).cloned();
             published
+                .or_else(|| fixtures::page(&self.folder, file).map(String::into_bytes))
                 .map(|content| Response::file(Path::new(file), content))
-                .or_else(|| Response::file_in(&self.folder, file))
+                .or_else(|| Response::file_in(folder_with(&self.folder, file), file))
         });
         if found.is_none() {
             self.state().missing.push(path.to_owned());
