@@ -30,7 +30,7 @@ let fontFace;
  */
 export async function draw(element) {
   // If the font can't be loaded, the picture uses the next one in the list, as the page does.
-  const font = await (fontFace ??= embeddedFont()).catch(() => {
+  const font = await (fontFace ??= embeddedFonts()).catch(() => {
     fontFace = undefined;
     return "";
   });
@@ -50,11 +50,14 @@ export async function draw(element) {
   return { svg: tag("svg", { ...root, ...rendering }, definitions + background + shapes), width, height };
 }
 
-async function embeddedFont() {
-  const response = await quorumFetch(new URL("fonts/figtree.woff2", import.meta.url));
-  if (!response.ok) throw new Error(`The font's request failed with status ${response.status}.`);
-  const bytes = btoa(String.fromCharCode(...new Uint8Array(await response.arrayBuffer())));
-  return `@font-face{font-family:Figtree;font-weight:300 900;src:url(data:font/woff2;base64,${bytes})}`;
+async function embeddedFonts() {
+  const faces = [["Figtree", "300 900"], ["Shantell", "600"]].map(async ([family, weight]) => {
+    const response = await quorumFetch(new URL(`fonts/${family.toLowerCase()}.woff2`, import.meta.url));
+    if (!response.ok) throw new Error(`The font's request failed with status ${response.status}.`);
+    const bytes = btoa(String.fromCharCode(...new Uint8Array(await response.arrayBuffer())));
+    return `@font-face{font-family:${family};font-weight:${weight};src:url(data:font/woff2;base64,${bytes})}`;
+  });
+  return (await Promise.all(faces)).join("");
 }
 
 class Drawing {

@@ -61,13 +61,14 @@ fn the_sheet_grows_and_counts_what_a_booking_costs(page: &Page) {
     finish(page, "limbo");
     page.click("[data-action=costs]");
     page.click("[data-run=with-five] button");
-    page.read(".sequence", "Cork");
+    page.read("dialog .lanes", "Cork");
     page.must_be_accessible("the costs");
     page.press("Escape");
     page.click("[data-action=lesson-menu]");
     page.click("[data-action=sheet]");
     page.read("[data-rule=no-op] h3", "when your rule was still wrong");
-    page.read("[data-rule=no-op] .storyboard mark", "Leave Ada’s booking unsold");
+    page.read("[data-rule=no-op]", "Leave Ada’s booking unsold");
+    page.read("[data-rule=no-op] .callout", "its copies don’t count");
     page.see_no("[data-rule=commit]");
     assert_eq!(page.value("all('[data-run=with-five] td').map(it => it.textContent)", ""), json!(["1", "8", "5"]));
     page.must_be_accessible("the sheet");
@@ -89,7 +90,7 @@ fn each_whole_sheet_prints_on_two_pages(page: &Page) {
         page.store(&progress_key(&game), &SavedProgress { done, ..SavedProgress::default() }.write());
         page.store(&progress_key(&game).replace("progress", "work"), &work.write());
         page.go(&format!("lessons/{}/?sheet", game.id));
-        page.see(".cards .storyboard");
+        page.see(".cards .lanes");
         page.see_no(":is(section, li).missing");
         assert!((1..=2).contains(&page.printed_pages()), "{}", game.id);
     }
@@ -161,7 +162,7 @@ fn everything_opens_offline_after_one_visit_to_a_game(page: &Page) {
         page.press("Escape");
     }
     page.go(&format!("lessons/{RAFT}/?sheet"));
-    page.see(".storyboard");
+    page.see(".lanes");
     let folder = empty_folder("sheet");
     page.download_into(&folder);
     page.click("[data-action=save-png]");

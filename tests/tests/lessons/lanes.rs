@@ -10,7 +10,7 @@ use quorum_text::{Catalog, Direction, set_language, with_names};
 
 use super::{
     curriculum, file, folder,
-    games::{buttons, game, last_frame, levels},
+    games::{after, buttons, game, last_frame, levels, open, reopen},
     is_wanted, lesson,
 };
 
@@ -174,17 +174,52 @@ fn captions(id: &str, level: &str, moves: &[&str], room: Size) -> Vec<String> {
 }
 
 #[test]
-fn print_captions() {
-    let mut ways = BTreeMap::new();
-    each_level(
-        |arena| vec![solution(arena)],
-        |name, _, _, runs| drop(ways.insert(name[..name.len() - 5].to_owned(), runs[0].last().unwrap().moves.clone())),
-    );
-    std::fs::write("/tmp/ways.json", serde_json::to_string(&ways).unwrap()).unwrap();
-    for id in super::games::GAMES.iter().take(6).chain(&["what-can-go-wrong"]) {
-        for (_, level) in levels(&game(id).0).filter(|it| it.1.par.is_some()) {
-            println!("CAP {id}/{}: {}", level.id, captions(id, &level.id, &[], LAPTOP).join(" | "));
-        }
+fn figure_8_is_explained_by_its_sale_its_vote_and_its_overwrite() {
+    let sale = "Oslo: “Seat 1 is from term 1, but a majority has it, so it’s committed.”";
+    let vote = "Oslo: “I vote for Pune: its log ends in term 2, and mine in term 1.”";
+    assert_eq!(captions("invent-raft", "figure-8", &[], LAPTOP)[..3], [sale, vote, "Oslo: “I overwrite seat 1.”"]);
+    assert_eq!(captions("invent-raft", "figure-8", &[], PHONE)[0], sale);
+}
+
+#[test]
+fn each_route_to_a_win_gets_its_own_moments() {
+    let (charge, lost) = ("Shop: “A new order! That’s $30.”", "“Your ticket!” never reaches Ada.");
+    assert_eq!(captions("what-can-go-wrong", "lost-ticket", &[], PHONE), [charge, lost, charge]);
+    let vote_of = |server: &str| {
+        let moves = ["deliver c1>n3 propose", &format!("deliver c2>{server} propose")];
+        captions("invent-paxos", "first-vote", &moves, LAPTOP).join(" ")
+    };
+    assert!(vote_of("n4").contains("Lima: “I vote sushi.”") && vote_of("n5").contains("Pune: “I vote sushi.”"));
+}
+
+#[test]
+fn no_move_is_made_for_the_learner() {
+    let (game, board) = game("invent-raft");
+    let (index, _) = levels(&game).find(|(_, level)| level.id == "figure-8").expect("it's there");
+    let way = solution(&*game.arena(board, index).expect("a level"));
+    let mut session = open("invent-raft", "figure-8");
+    for (count, label) in (1..).zip(&way) {
+        let screen = after(&mut session, Press::Move(label.clone()));
+        assert_eq!((screen.saved.moves.len(), screen.stays_at_win()), (count, count == way.len()));
     }
-    assert!(!captions("invent-raft", "figure-8", &[], PHONE).is_empty());
+    let saved = after(&mut session, Press::GoOn).saved;
+    assert!(!session.screen().stays_at_win() && !reopen("invent-raft", saved).screen().stays_at_win());
+}
+
+#[test]
+fn the_check_of_a_layout_finds_each_kind_of_fault() {
+    let (game, board) = game("what-can-go-wrong");
+    let arena = game.arena(board, 0).expect("a level");
+    let start = Position::after(&*arena, &[]);
+    let with = |change: fn(&mut Piece)| {
+        let mut layout = start.layout(&*arena, None, PHONE);
+        let world = layout.parts.iter_mut().find(|it| it.has("world")).expect("a world");
+        change(world.parts.iter_mut().find(|it| it.has("mail")).expect("a letter"));
+        faults(&layout, &start.frame, PHONE).join("; ")
+    };
+    assert_eq!(with(|_| {}), "");
+    assert!(with(|letter| letter.area.y += 40).contains("covers"));
+    assert!(with(|letter| letter.area.x += 400).contains("sticks out"));
+    assert!(with(|letter| letter.parts[0].area.height = 30).contains("too small to press"));
+    assert!(with(|letter| letter.parts.clear()).contains("has no button"));
 }

@@ -1,13 +1,11 @@
 //! What learners take with them: diagrams, costs, the safety argument, routes, and mistakes that come back.
 
-use std::fmt::Write as _;
-
-use quorum_diagrams::{Held, Holdings, Moment, Sequence, formal_name};
 use quorum_game::{
     Difficulty, Order, Solution,
-    frame::{Place, Verb},
+    frame::Verb,
     trace::{Cost, Trace, TraceStep},
 };
+use quorum_lanes::{Piece, attack, operation};
 use quorum_lesson::{Lesson, Mistakes, Revision, Summary, portions, prose::Prose, student_copy};
 use quorum_text::{say, with_names};
 use serde_json::{Value, json};
@@ -33,70 +31,48 @@ fn win(id: &str, level: &str, moves: &[&str]) -> Trace {
     trace
 }
 
-fn diagram(id: &str, level: &str, moves: &[&str]) -> Sequence {
-    Sequence::of_attack(&win(id, level, moves), None, 40)
+fn texts(layout: &Piece, kind: &str) -> Vec<String> {
+    let mut found = layout.all();
+    found.sort_by_key(|(area, _)| area.y);
+    found.into_iter().filter(|(_, piece)| piece.has(kind)).map(|(_, piece)| piece.text()).collect()
 }
 
-fn spell(id: &str, sequence: &Sequence) -> String {
-    let mut text = String::new();
-    for (index, row) in sequence.rows.iter().enumerate() {
-        let what = match (&row.letter, &row.place) {
-            (Some(letter), _) => {
-                format!("{}>{} {}", letter.from, letter.to, with_names(prose(id).names, || formal_name(letter)))
-            }
-            (_, Place::Node(node)) => node.to_string(),
-            (_, Place::Link(a, b)) => format!("{a}|{b}"),
-            _ => row.count.to_string(),
-        };
-        let waits = row.waits_since.map(|row| format!(", sent after {row}")).unwrap_or_default();
-        let fatal = if sequence.fatal == Some(index) { " !" } else { "" };
-        writeln!(text, "{} {what}{waits}{fatal}", row.verb.word()).expect("it's a string");
-    }
-    text
+/// The words on a run's arrows, from top to bottom.
+fn arrows(id: &str, trace: &Trace) -> Vec<String> {
+    with_names(prose(id).names, || texts(&operation(trace, 560), "tag"))
 }
 
 #[test]
 fn the_duel_has_the_papers_names_and_shows_which_letters_waited() {
-    let duel = spell("invent-paxos", &diagram("invent-paxos", "duel", &[]));
-    let beginning =
-        "crash n5\ndeliver c2>n3 Prepare(2)\ndeliver n3>c2 Promise(2)\ndeliver c1>n3 Accept(1, pizza), sent after 1\n";
-    assert!(
-        duel.starts_with(beginning) && duel.contains("Accept(2, sushi), sent after 7\ndeliver n3>c2 Nack(2)"),
-        "{duel}"
-    );
+    let trace = win("invent-paxos", "duel", &[]);
+    let duel = arrows("invent-paxos", &trace).join(", ");
+    assert!(duel.contains("Prepare 2, Promise 2, Accept 1") && duel.contains("Accept 2, Nack 2"), "{duel}");
+    let arrival = |step: &TraceStep| Some(&trace.letters[step.letter?]).filter(|it| it.kind == "propose");
+    let late = trace.steps[trace.start..].iter().find_map(arrival).expect("a proposal");
+    assert!(late.waits && late.cause < Some(trace.start) && late.end > Some(trace.start + 1), "{late:?}");
 }
 
 #[test]
 fn a_diagram_marks_the_damage_and_leaves_out_detours() {
-    let figure_8 = spell("invent-raft", &diagram("invent-raft", "figure-8", &[]));
-    let order =
-        ["n1>n2 RequestVote(3)", "n1>n2 AppendEntries(3, Ada)", "n1>c1 Reply", "AppendEntries(4, Bob)", "Reply !"];
-    let places = order.map(|words| figure_8.find(words).expect(words));
-    assert!(places.is_sorted() && figure_8.ends_with("!\n"), "{figure_8}");
+    let figure_8 =
+        with_names(prose("invent-raft").names, || attack(&[win("invent-raft", "figure-8", &[])], "commit", 326));
+    assert_eq!(texts(&figure_8, "alarm"), ["Seat 1 is sold twice!"]);
 
     let straight = ["deliver c1>n3 propose", "deliver c2>n4 propose"];
     let detour = [straight[0], "deliver c1>n5 propose", straight[1]];
-    let [straight, detour] = [&straight[..], &detour].map(|moves| diagram("invent-paxos", "first-vote", moves));
-    assert_eq!(spell("invent-paxos", &detour), spell("invent-paxos", &straight));
+    let [straight, detour] = [&straight[..], &detour].map(|moves| win("invent-paxos", "first-vote", moves));
+    assert_eq!(detour, straight);
 }
 
-/// Fails unless a win's diagram only has events of the run that was played, in their order, and one row per timeout.
+/// Fails unless a win's diagram only has events of the run that was played, in their order.
 fn assert_shows_what_was_played(played: &Trace, shown: &Trace, context: &str) {
     let event = |trace: &Trace, step: &TraceStep| {
         let letter = step.letter.map(|letter| &trace.letters[letter]).map(|it| (it.from, it.wording.clone()));
         (step.verb, step.place.clone(), letter, step.request.clone())
     };
-    for rows_max in [0, 40] {
-        let (rows, mut events) = (Sequence::of_attack(shown, None, rows_max).rows, played.steps.iter());
-        for row in &rows {
-            let own = event(shown, &shown.steps[row.step]);
-            assert!(events.any(|step| event(played, step) == own), "{context}: {own:?} is out of order");
-        }
-        for [first, next] in rows.array_windows() {
-            let is_one_timeout = |step: &TraceStep| step.verb == Verb::Timeout && step.place == first.place;
-            let is_doubled = shown.steps[first.step..=next.step].iter().all(is_one_timeout);
-            assert!(!is_doubled || shown.steps[next.step].is_move, "{context}: {first:?} has two rows");
-        }
+    let mut events = played.steps.iter();
+    for own in shown.steps.iter().map(|step| event(shown, step)) {
+        assert!(events.any(|step| event(played, step) == own), "{context}: {own:?} is out of order");
     }
 }
 
@@ -138,44 +114,29 @@ fn an_entry_that_arrived_before_a_write_is_drawn_before_it() {
         "deliver n2>n3 copy",
         "request c2 get price at n1",
     ];
-    let text = spell("raft-at-work", &diagram("raft-at-work", "old-leader", &moves));
-    let count = |words| text.matches(words).count();
-    assert!(text.find("n2>n3 AppendEntries").expect(&text) < text.find("request c1").expect(&text), "{text}");
-    assert_eq!(count("timeout n2"), 1, "{text}");
-}
-
-#[test]
-fn the_storyboard_of_figure_8_has_the_papers_moments() {
-    let trace = win("invent-raft", "figure-8", &[]);
-    let settled = Holdings::settled_rows(trace.table_after(trace.start), trace.table_after(trace.start));
-    let entry = |it: &Held<'_>| {
-        format!("{}{}", it.token.and_then(|it| it.era).unwrap_or(0), ["", "!"][usize::from(it.is_final)])
-    };
-    let logs = |moment: &Moment<'_>| {
-        let servers = moment.after.columns.iter().map(|column| Holdings::of(moment.after, column.node, &settled));
-        Vec::from_iter(
-            servers.map(|it| String::from_iter(it.values.iter().map(entry)) + ["", "*"][usize::from(it.is_leader)]),
-        )
-        .join("|")
-    };
-    let moments = Moment::of_attack(&trace, Some("commit"));
-    assert_eq!(Vec::from_iter(moments.iter().map(logs)), ["1*||2", "1!*|1|2", "1!|1|2*", "2!|1|2!*"]);
-    let words = Vec::from_iter(moments[0].captions().into_iter().map(|(_, remark)| say(&remark.words)));
-    assert_eq!(words, ["I lead term 3!", "No. My log ends in term 2, which is newer than yours."]);
+    let trace = win("raft-at-work", "old-leader", &moves);
+    let steps = &trace.steps[trace.start..];
+    let is_copy = |step: &TraceStep| step.letter.is_some_and(|letter| trace.letters[letter].kind == "copy");
+    let (copy, write) = (steps.iter().position(is_copy), steps.iter().position(|step| step.verb == Verb::Request));
+    assert!(copy.is_some() && copy < write, "{copy:?}, {write:?}");
+    assert_eq!(steps.iter().filter(|step| step.verb == Verb::Timeout && step.is_move).count(), 1);
 }
 
 #[test]
 fn each_attack_on_a_sheet_has_a_fatal_moment_and_fits() {
     for id in GAMES {
         let (game, revision) = (game(id).0, lesson(id).revision.expect(id));
-        let attacks = Vec::from_iter(game.rules().iter().flat_map(|rule| revision.attacks_on(&game, &rule.id)));
+        let of_rule = |rule: &'_ quorum_game::format::SheetRule| {
+            Vec::from_iter(revision.attacks_on(&game, &rule.id).into_iter().map(|index| (rule.id.clone(), index)))
+        };
+        let attacks = Vec::from_iter(game.rules().iter().flat_map(of_rule));
         assert!(attacks.len() >= 3 && !revision.costs.is_empty(), "{id}");
-        for level in attacks.into_iter().map(|index| game.steps[index].id()) {
+        for (rule, level) in attacks.into_iter().map(|(rule, index)| (rule, game.steps[index].id())) {
             let trace = win(id, level, &[]);
-            let (sequence, moments) = (Sequence::of_attack(&trace, None, 40), Moment::of_attack(&trace, None));
-            assert!(moments.len() <= 9 && moments.iter().filter(|it| it.is_fatal).count() == 1, "{id}, {level}");
-            assert_eq!(moments.last().map(|it| it.after), Some(&sequence.after), "{id}, {level}");
-            assert!(sequence.fatal.is_some() && sequence.rows.len() <= 40, "{id}, {level}:\n{}", spell(id, &sequence));
+            let is_ring = trace.first.columns.is_empty() && trace.first.ring.is_some();
+            let figure = with_names(prose(id).names, || attack(&[trace], &rule, 326));
+            assert!(figure.area.height <= 400 && figure.area.width <= 360, "{id}, {level}: {:?}", figure.area);
+            assert!(is_ring || !texts(&figure, "callout").is_empty(), "{id}, {level}");
         }
     }
 }

@@ -55,6 +55,7 @@ impl Stationery {
                 _ => Sides::Beside,
             };
         let sizes = match flow {
+            Flow::Right if across > 180 => [200, 200, 230, 230, 260].map(|width| Size::new(width, 80)),
             Flow::Right => [124, 140, 160, 190, 230].map(|width| Size::new(width, across.clamp(TARGET, 62))),
             Flow::Down => {
                 let width = if sides == Sides::Beside { beside } else { across };
@@ -182,7 +183,7 @@ fn writing(subject: &Subject<'_>, from: NodeId, wording: &Wording, size: Size, u
         Piece::row(2, parts.chain(cargo))
     };
     // Where there's room, the cargo is large, and beside the words.
-    let large = if size.width >= 112 { Piece::row(0, cargo(28)) } else { Piece::default() };
+    let large = if size.width >= 112 { Piece::row(0, cargo(size.height.clamp(56, 80) / 2)) } else { Piece::default() };
     let small = || if large.area.width > 0 { Vec::new() } else { cargo(16) };
     let width = room.width - large.area.width - 2;
     let heads = [
@@ -192,7 +193,7 @@ fn writing(subject: &Subject<'_>, from: NodeId, wording: &Wording, size: Size, u
         head(false, None, Vec::new()),
     ];
     let head = heads.into_iter().find(|head| head.area.width <= width).unwrap_or_default();
-    let fonts = [Font::hand(14), Font::hand(13), SMALL];
+    let fonts = [Font::hand(if size.height >= 80 { 18 } else { 14 }), Font::hand(13), SMALL];
     let within = |text: &str| Piece::words_within(text, &fonts, Size::new(width, room.height - head.area.height));
     let whole = within(&text);
     let is_whole = whole.is_some();

@@ -139,7 +139,7 @@ fn cast<'a>(subject: &Subject<'a>) -> Vec<&'a SeatPeak> {
 /// Lanes of one height, with room for the rows' names above the first server.
 fn even_edges(subject: &Subject<'_>, seats: &[&SeatPeak], room: i32) -> Vec<(i32, i32)> {
     let (count, head) = (seats.len() as i32, if subject.peaks.rows.is_empty() { 0 } else { ROW_HEAD + 2 });
-    let pitch = ((room - head) / count.max(1)).clamp(TARGET + GAP, 200);
+    let pitch = ((room - head) / count.max(1)).clamp(TARGET + GAP, 250);
     let margin = (room - head - count * pitch).max(0) / 2;
     let first_server = seats.iter().position(|seat| !seat.node.is_client()).unwrap_or(0) as i32;
     let edge = |index: i32| margin + index * pitch + if index >= first_server { head } else { 0 };
@@ -195,7 +195,8 @@ impl Draft<'_> {
         let Self { subject, flow, .. } = *self;
         let unit = self.seats.iter().find_map(|seat| seat.badge.as_ref()?.words.as_ref()).map(say);
         let pitch = self.insides().map(|(_, inside)| inside).min().unwrap_or(0);
-        let figure = flow.pick((pitch - 6).clamp(TARGET, density.figure * 3 / 2), density.figure);
+        let figure =
+            flow.pick((pitch - 6).clamp(TARGET, density.figure * if pitch > 180 { 4 } else { 3 } / 2), density.figure);
         let status = self.status_height(density);
         let cast = figure + flow.pick(self.caption_width(pitch, unit.as_deref()) + 12, 18 + status);
         let has_cuts =

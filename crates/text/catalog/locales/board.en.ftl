@@ -298,19 +298,7 @@ client-waits = waiting for { $server } to answer “{ $request }”
 ## What learners take with them from a game
 
 revision-attack-on = Your attack in “{ $title }”
-revision-told-deliver = { $from }’s { $name } reaches { $to }.
-revision-told-drop = { $from }’s { $name } to { $to } is lost.
-revision-told-interrupt = { $to } handles { $from }’s { $name }, and crashes.
-revision-refuses = refuses ≤ { $round }
-revision-changed = has just changed
-revision-stopped = down or frozen
 revision-flaw = , when your rule was still wrong:{" "}
-revision-waits = A dashed line shows how long a letter waited.
-revision-abridged = Routine letters are left out.
-revision-refusal = { $name }: no
-revision-seconds = { $count ->
-    [one] One second passes.
-   *[other] { $count } seconds pass.
 }
 revision-save = Save as a picture
 revision-safety = Why it’s safe

@@ -106,11 +106,6 @@ impl Shelf {
         Self { title: None, form: ShelfForm::Plain, things, places: 0 }
     }
 
-    pub fn of(shelf: &quorum_game::table::Shelf) -> Self {
-        let things = shelf.items.iter().map(Thing::of).chain(shelf.lost.iter().map(Thing::lost)).collect();
-        Self { title: shelf.title.as_ref().map(say), form: shelf.form, things, places: shelf.places }
-    }
-
     pub fn draw(&self) -> Html {
         let (class, storage, first) = match self.form {
             ShelfForm::Plain => ("plain", None, None),

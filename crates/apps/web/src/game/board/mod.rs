@@ -11,7 +11,7 @@ use quorum_game::{
     screen::{Advice, Stage, Task},
 };
 use quorum_kernel::NodeId;
-use quorum_lanes::{Mode, Size, Subject, layout};
+use quorum_lanes::{Mode, Piece, Size, Subject, WIDE, layout};
 use quorum_text::say;
 use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_mut_ref, use_node_ref};
 
@@ -118,33 +118,34 @@ fn mode<'a>(props: &'a BoardProps, suspects: &'a [NodeId], is_settled: bool) -> 
 
 #[derive(Properties, PartialEq)]
 pub struct StillProps {
-    /// Lays it out for a size.
-    pub layout: Callback<Size, quorum_lanes::Piece>,
-    /// Its height where time runs to the right, and where it runs down.
-    pub heights: (i32, i32),
+    /// Lays it out for a width.
+    pub layout: Callback<i32, Piece>,
 }
 
-/// A board that can't be played, for paper and pictures. It's as wide as the text around it.
+/// A board that can't be played, and is as wide as the text around it.
 #[component]
-pub fn Still(StillProps { layout, heights }: &StillProps) -> Html {
+pub fn Still(StillProps { layout }: &StillProps) -> Html {
     use_translation();
     let board = use_node_ref();
-    let width = use_width(&board, f64::from(quorum_lanes::WIDE)) as i32;
-    let room = Size::new(width, if width >= quorum_lanes::WIDE { heights.0 } else { heights.1 });
-    html! { <div ref={board} class="gameboard still">{ paint(&layout.emit(room), &Callback::noop()) }</div> }
+    let width = use_width(&board, f64::from(WIDE)) as i32;
+    html! { <div ref={board}>{ figure(&layout.emit(width)) }</div> }
+}
+
+/// A layout for paper and pictures.
+pub fn figure(layout: &Piece) -> Html {
+    html! { <div class="gameboard still">{ paint(layout, &Callback::noop()) }</div> }
 }
 
 /// A screen's last frame, with buttons that can't be pressed.
 pub fn still(screen: &Screen) -> Html {
-    let lanes = screen.peaks.seats.len() as i32 * screen.traces.len() as i32;
+    let lanes = (screen.peaks.seats.len() * screen.traces.len()).max(3) as i32;
     let screen = screen.clone();
-    let draw = move |room| {
-        let frame = screen.frames.last();
-        frame
-            .map(|it| layout(&Subject::new(it, &screen.traces, &screen.peaks, Mode::Exploring), room))
-            .unwrap_or_default()
+    let draw = move |width| {
+        let room = Size::new(width, if width >= WIDE { 90 + 52 * lanes } else { 480 });
+        let subject = screen.frames.last().map(|it| Subject::new(it, &screen.traces, &screen.peaks, Mode::Exploring));
+        subject.map(|subject| layout(&subject, room)).unwrap_or_default()
     };
-    html! { <div inert=true><Still layout={draw} heights={(90 + 52 * lanes.max(3), 480)} /></div> }
+    html! { <div inert=true><Still layout={draw} /></div> }
 }
 
 /// One line on the last move. Screen readers also get the bubbles.

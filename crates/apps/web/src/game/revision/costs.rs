@@ -2,17 +2,16 @@
 
 use std::rc::Rc;
 
-use quorum_diagrams::Sequence;
 use quorum_game::{Opening, Request, screen::Saved, trace::Trace};
 use quorum_kernel::Text;
 use quorum_lesson::{CostedRun, Lesson, Operation};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
-use super::diagram;
 use crate::{
     files::LessonFiles,
     game::{
         BoardProgram,
+        board::Still,
         words::{line, revision_note},
     },
     platform::{set_state, use_task, use_translation},
@@ -98,12 +97,13 @@ pub fn Costs(CostsProps { files, level }: &CostsProps) -> Html {
         operations.first().and_then(|it| it.runs.first()).map(|run| run.id.clone()).unwrap_or_default()
     });
     when_loaded(&runs, t!("engine-starting"), |runs| {
-        let shown = runs.iter().find(|(id, _)| *id == *chosen).map(|(_, trace)| Sequence::of_operation(trace));
+        let shown = runs.iter().find(|(id, _)| *id == *chosen).map(|(_, trace)| trace.clone());
+        let shown = shown.map(|trace| html! { <Still layout={move |width| quorum_lanes::operation(&trace, width)} /> });
         html! {
             <>
                 { table(files, &operations, runs, Some((&chosen, &set_state(&chosen)))) }
                 <h3>{ t!("revision-run", name = quorum_lesson::prose::plain(revision_note(&files.prose, &chosen, 0))) }</h3>
-                { for shown.map(|sequence| diagram::draw(&sequence, &Html::default())) }
+                { for shown }
             </>
         }
     })

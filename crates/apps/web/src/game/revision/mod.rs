@@ -3,12 +3,9 @@
 mod argument;
 mod challenge;
 mod costs;
-mod diagram;
-mod exhibits;
 mod overlap;
 mod picture;
 mod sheet;
-mod storyboard;
 
 use std::rc::Rc;
 

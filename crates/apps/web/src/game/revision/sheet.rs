@@ -10,20 +10,23 @@ use yew::{Callback, Html, Properties, component, html};
 use super::{
     costs::{self, Runs},
     picture::SavePicture,
-    storyboard,
 };
 use crate::{
     files::{LessonFiles, Work, load_progress, use_names, use_storage_changes},
     game::{
         BoardProgram,
+        board::figure,
         ending::argument_step,
         rules::left_out,
         words::{line, sentence},
     },
     lesson::prose_blocks,
     platform::{use_refreshed, use_translation},
-    widgets::{Header, when_loaded},
+    widgets::{Header, Styled, when_loaded},
 };
+
+/// It fits a phone, and a column on paper. A browser doesn't measure again before it prints.
+const FIGURE_WIDTH: i32 = 326;
 
 #[derive(Properties, PartialEq)]
 pub struct RevisionSheetProps {
@@ -50,7 +53,7 @@ pub fn RevisionSheet(RevisionSheetProps { files, work }: &RevisionSheetProps) ->
     });
     let onclick = |_| drop(gloo::utils::window().print());
     html! {
-        <div class="paper-page">
+        <Styled file="lanes.css"><div class="paper-page">
             <Header />
             <main class="revision revision-sheet">
                 <p class="line">
@@ -61,7 +64,7 @@ pub fn RevisionSheet(RevisionSheetProps { files, work }: &RevisionSheetProps) ->
                 if let Err(why) = &progress { <p class="notice-words" role="alert">{ t!("progress-damaged", why = why.clone()) }</p> }
                 <div class="keepsake"><h1>{ t!("revision-sheet-title", title = files.prose.title.as_str()) }</h1>{ content }</div>
             </main>
-        </div>
+        </div></Styled>
     }
 }
 
@@ -89,7 +92,7 @@ struct Sheet<'a> {
 
 impl Sheet<'_> {
     fn draw(&self) -> Html {
-        let Self { files, game, revision, progress, played: (wins, runs) } = self;
+        let Self { files, game, revision, progress, played: (_, runs) } = self;
         let section = files.prose.section(REVISION_SECTION);
         let (mut rules, mut missing) = (Vec::new(), 0_usize);
         for rule in game.rules().iter().filter(|it| !it.inherited) {
@@ -101,7 +104,6 @@ impl Sheet<'_> {
             false => html! { <li class="missing">{ t!("revision-step-missing") }</li> },
         };
         html! {
-            <>if !wins.is_empty() { { storyboard::legend() } }
             <div class="cards">
                 { rules }
                 if missing > 0 {
@@ -118,7 +120,7 @@ impl Sheet<'_> {
                     if !operations.is_empty() { <section><h2>{ t!("revision-costs") }</h2>{ costs::table(files, &operations, runs, None) }</section> }
                     if !section.then.is_empty() { <section><h2>{ t!("revision-when-not") }</h2>{ prose_blocks(&section.then) }</section> }
                 }
-            </div></>
+            </div>
         }
     }
 
@@ -152,7 +154,8 @@ impl Sheet<'_> {
                     <h3>{ t!("revision-attack-on", title = level.title.as_str()) }
                         if let Some(flaw) = flaw { { t!("revision-flaw") }<span class="flaw">{ line(&flaw.text) }</span> }
                     </h3>
-                    { storyboard::attack(traces, &line(&level.goal), &rule.id) }
+                    <p>{ line(&level.goal) }</p>
+                    { figure(&quorum_lanes::attack(traces, &rule.id, FIGURE_WIDTH)) }
                     <p>{ line(&level.then) }</p>
                 }
             </section>

@@ -1,0 +1,70 @@
+//! A run that's over, for a sheet or a figure. Its traces are all that it takes.
+
+use quorum_game::{
+    frame::{Frame, Place, Verb},
+    peaks::Peaks,
+    trace::Trace,
+};
+
+use crate::{
+    board::layout,
+    geometry::Size,
+    piece::Piece,
+    subject::{Mode, Subject},
+};
+
+/// A win with its moments circled. `rule` is the ID of the rule that it breaks.
+pub fn attack(traces: &[Trace], rule: &str, width: i32) -> Piece {
+    let room = Size::new(width, 380 * traces.len() as i32);
+    story(traces, Mode::Explaining(Some(rule)), room)
+}
+
+/// An operation with the paper's names. It's high enough for all of its letters, so that a reader can count them.
+pub fn operation(trace: &Trace, width: i32) -> Piece {
+    let room = Size::new(width, 320 + 40 * (trace.steps.len() - trace.start) as i32);
+    story(core::slice::from_ref(trace), Mode::Looking, room)
+}
+
+fn story(traces: &[Trace], mode: Mode<'_>, room: Size) -> Piece {
+    let Some(frame) = last_frame(traces) else { return Piece::default() };
+    let has_eras = traces.iter().flat_map(|trace| &trace.letters).any(|letter| letter.wording.era.is_some());
+    let peaks = Peaks { has_eras, ..Peaks::default() };
+    layout(&Subject { is_formal: mode == Mode::Looking, ..Subject::new(&frame, traces, &peaks, mode) }, room)
+}
+
+/// The board after the last step, without the letters that still wait.
+fn last_frame(traces: &[Trace]) -> Option<Frame> {
+    let (trace, others) = traces.split_first()?;
+    let (mut down, mut frozen, mut cuts) = (Vec::new(), Vec::new(), Vec::new());
+    for step in &trace.steps {
+        match (step.verb, &step.place) {
+            (Verb::Crash | Verb::Interrupt, Place::Node(node)) => down.push(*node),
+            (Verb::Restart, Place::Node(node)) => down.retain(|other| other != node),
+            (Verb::Freeze, Place::Node(node)) => frozen.push(*node),
+            (Verb::Thaw, Place::Node(node)) => frozen.retain(|other| other != node),
+            (Verb::Cut, Place::Link(a, b)) if !cuts.contains(&(*a, *b)) => cuts.push((*a, *b)),
+            (Verb::Heal, Place::Link(a, b)) => cuts.retain(|other| *other != (*a, *b)),
+            _ => {}
+        }
+    }
+    let (table, steps) = (trace.table_after(trace.steps.len()).clone(), trace.steps.len());
+    let (letters, moves, buttons, budgets, quiet_ticks, clocks, last_move, remarks, details) = Default::default();
+    let twin = last_frame(others).map(Box::new);
+    Some(Frame {
+        table,
+        letters,
+        moves,
+        buttons,
+        budgets,
+        quiet_ticks,
+        down,
+        frozen,
+        cuts,
+        clocks,
+        last_move,
+        steps,
+        remarks,
+        details,
+        twin,
+    })
+}
