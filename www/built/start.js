@@ -4,7 +4,7 @@
   const root = new URL(page.root, location).href;
   const release = document.querySelector("meta[name=quorum-release]").content;
   const site = window.quorumSite = {
-    root, release, programs: root + page.programs, pages: page.pages, started: new Map(),
+    root, release, files: page.files, programs: root + page.programs, pages: page.pages, started: new Map(),
     summaries: page.hasSummaries ? ["en", ...page.languages] : [],
     // With the query, neither a cache nor the service worker answers with another release's file.
     fetch: (file, options) => quorumFetch(`${root}${file}?release=${release}`, options),

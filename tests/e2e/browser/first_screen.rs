@@ -116,7 +116,7 @@ fn a_line_ends_at_the_edge_of_its_card(page: &Page) {
         const end = line.getPointAtLength(line.getTotalLength() - arrowSide).matrixTransform(line.getScreenCTM());
         return Math.abs(card.top - end.y - 6) < 2.5 && end.x > card.left && end.x < card.right;
     })()";
-    page.go("#/lesson/what-can-go-wrong?edition=2");
+    page.go("#/lesson/test-shop");
     for (width, height) in [(1920, 1200), (844, 390), (320, 568)] {
         page.look_on(Screen { width, height, ..LAPTOP.still() });
         page.until("the line to end at the shop", MEETS_CARD, Value::Null);

@@ -97,8 +97,8 @@ fn the_games_that_the_start_page_features_have_a_first_screen() {
 fn an_embedded_lesson_plays_without_the_other_programs() {
     let links = [
         ("what-can-go-wrong/?assigned&embed", "play"),
-        ("paxos-one-value/?embed", "guided"),
-        ("raft-election/?assigned&embed", "guided"),
+        ("test-paxos/?embed", "guided"),
+        ("test-election/?assigned&embed", "guided"),
     ];
     for ((link, program), screen) in links.into_iter().zip(SCREENS) {
         visit("first-visit-embedded", screen, |page| {

@@ -31,7 +31,6 @@ fn in_language<T>(lesson: &Lesson, step: &str, language: &str, run: impl FnOnce(
 }
 
 struct Position {
-    moves: Vec<String>,
     frame: Frame,
     traces: Vec<Trace>,
 }
@@ -42,7 +41,7 @@ impl Position {
         if traces[0].is_won {
             (frame.moves, frame.buttons, frame.budgets) = Default::default();
         }
-        Self { moves: moves.to_vec(), frame, traces }
+        Self { frame, traces }
     }
 
     fn layout(&self, arena: &dyn Arena, rule: Option<&str>, room: Size) -> Piece {
@@ -109,6 +108,7 @@ struct Tally {
     moved: usize,
     /// Those in which a node says something, and no bubble has room.
     mute: usize,
+    wins: usize,
     /// The wins that have fewer than two moments.
     unexplained: usize,
 }
@@ -120,29 +120,20 @@ fn fit(runs: impl Fn(&dyn Arena) -> Vec<Vec<String>>) -> [Tally; 4] {
         for (room, tally) in ROOMS.into_iter().zip(&mut tallies) {
             for run in runs {
                 let layouts = Vec::from_iter(run.iter().map(|position| position.layout(arena, rule, room)));
-                for (index, (Position { moves, frame, traces }, layout)) in run.iter().zip(&layouts).enumerate() {
+                for (index, (Position { frame, traces }, layout)) in run.iter().zip(&layouts).enumerate() {
                     let wrong = faults(layout, frame, room);
                     found.extend(wrong.into_iter().take(1).map(|fault| format!("{name}, {} px: {fault}", room.width)));
                     let (before, now) = (button_areas(&layouts[index.saturating_sub(1)]), button_areas(layout));
                     let is_drawn = |node| layout.all().iter().any(|it| it.1.key == Some(format!("{node}")));
                     let speaks = !traces[0].is_won && frame.remarks.iter().any(|remark| is_drawn(remark.node));
-                    let notes = [
-                        ("folded", count(layout, "more") + count(layout, "pile") > 0),
-                        ("moved", now.iter().any(|(label, area)| before.get(label).is_some_and(|old| old != area))),
-                        ("mute", speaks && count(layout, "bubble") == 0),
-                        ("unexplained", traces[0].is_won && frame.table.ring.is_none() && count(layout, "callout") < 2),
-                    ];
-                    if std::env::var_os("QUORUM_NOTES").is_some() {
-                        notes
-                            .iter()
-                            .filter(|it| it.1)
-                            .for_each(|it| println!("NOTE {} {} {name} {}", it.0, room.width, moves.len()));
-                    }
+                    let has_moved = |(label, area)| before.get(label).is_some_and(|old| old != area);
+                    let needs_moments = traces[0].is_won && frame.table.ring.is_none();
                     tally.layouts += 1;
-                    tally.folded += usize::from(notes[0].1);
-                    tally.moved += usize::from(notes[1].1);
-                    tally.mute += usize::from(notes[2].1);
-                    tally.unexplained += usize::from(notes[3].1);
+                    tally.folded += usize::from(count(layout, "more") + count(layout, "pile") > 0);
+                    tally.moved += usize::from(now.iter().any(has_moved));
+                    tally.mute += usize::from(speaks && count(layout, "bubble") == 0);
+                    tally.wins += usize::from(needs_moments);
+                    tally.unexplained += usize::from(needs_moments && count(layout, "callout") < 2);
                 }
             }
         }
@@ -154,7 +145,14 @@ fn fit(runs: impl Fn(&dyn Arena) -> Vec<Vec<String>>) -> [Tally; 4] {
 
 #[test]
 fn every_level_fits_along_its_solution() {
-    fit(|arena| vec![solution(arena)]);
+    for (Tally { layouts, folded, moved, mute, wins, unexplained }, room) in
+        fit(|arena| vec![solution(arena)]).iter().zip(ROOMS)
+    {
+        // Folding makes anything fit, so it has to stay the exception. And the peaks can miss a position.
+        let (folded_max, unexplained_max) = if room.width < 400 { (30, 25) } else { (10, 0) };
+        assert!(100 * folded <= folded_max * layouts && 100 * moved <= 3 * layouts, "{room:?}");
+        assert!(*mute == 0 && 100 * unexplained <= unexplained_max * wins, "{room:?}");
+    }
 }
 
 #[test]

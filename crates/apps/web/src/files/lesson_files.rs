@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, rc::Rc, sync::OnceLock};
 
 use quorum_kernel::Text;
-use quorum_lesson::{Bundle, CompiledGame, Curriculum, Lesson, edition_file, prose::Prose};
+use quorum_lesson::{Bundle, CompiledGame, Curriculum, Lesson, Summary, edition_file, prose::Prose, summaries_file};
 use quorum_text::{ENGLISH, Language};
 use yew::{hook, use_mut_ref};
 
@@ -12,7 +12,7 @@ use crate::platform::{
     Loaded, Query, Route,
     browser::{keys_in, tab_storage},
     fetch_text, pack,
-    site::fetch_bytes,
+    site::{self, fetch_bytes},
     switching::switch_page_to_full,
     unpack, use_refreshed, use_translation,
 };
@@ -136,6 +136,9 @@ impl LessonFiles {
 
     /// `None` unless the site has it as a game with a complete text in this language.
     async fn fetch_compiled(id: &str, language: &Language) -> Option<Self> {
+        // Only games have such a file, and asking for a missing one would be an error in the console.
+        let is_game = |all: Vec<Summary>| all.iter().any(|summary| summary.id == id && summary.is_game);
+        (site::is_page_of(id) || fetch_summaries(language).await.is_some_and(is_game)).then_some(())?;
         let bytes = fetch_bytes(&CompiledGame::path(id, &language.code)).await.ok()?;
         let CompiledGame { json, lesson, prose } = CompiledGame::read(&bytes)?;
         let (bundle, lesson, prose) =
@@ -255,6 +258,12 @@ impl LessonFiles {
     pub fn steps(&self) -> Vec<&str> {
         self.lesson.steps.iter().map(quorum_lesson::Step::id).collect()
     }
+}
+
+/// Development servers have no summaries.
+pub async fn fetch_summaries(language: &Language) -> Option<Vec<Summary>> {
+    let file = site::has_summaries(&language.code).then(|| summaries_file(&language.code))?;
+    serde_json::from_str(&fetch_text(&file).await.ok()?).ok()
 }
 
 /// How the keys begin under which the tab keeps an edition's unfinished puzzle.

@@ -23,7 +23,9 @@ pub use drafts::{delete_draft, draft_ids, load_draft, save_draft};
 pub use glossary::{fetch_glossary, use_glossary};
 pub use kept_runs::{KeptRun, RunKeeper};
 pub use keys::{delete_key, has_keys, load_key, read_key, save_key, stored_keys};
-pub use lesson_files::{LessonFiles, LessonOrigin, attempt_prefix, fetch_curriculum, use_lesson_files};
+pub use lesson_files::{
+    LessonFiles, LessonOrigin, attempt_prefix, fetch_curriculum, fetch_summaries, use_lesson_files,
+};
 pub use mistakes::{due_mistakes, review_href, set_mistake};
 pub use names::{button_name, pressed_button, stake_name, use_names, use_names_of};
 pub use opened_files::{OpenedFiles, RosterFile};
@@ -34,6 +36,6 @@ pub use progress::{
 };
 pub use quorum_lanes::own_picture;
 pub use steps::{KeptSteps, Place, Playing, forget_in_tab};
-pub use summaries::{fetch_summaries, summary, use_lessons_after};
+pub use summaries::{summary, use_lessons_after};
 pub use terms::{Terms, allow_searches, assigned_query};
 pub use work::{Work, use_work};

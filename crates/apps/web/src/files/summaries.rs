@@ -1,21 +1,15 @@
 //! Fetches what the start page and a lesson's last page say about other lessons.
 
 use quorum_kernel::Text;
-use quorum_lesson::{Summary, is_id, summaries_file};
+use quorum_lesson::{Summary, is_id};
 use quorum_text::Language;
 use yew::hook;
 
 use super::{
-    lesson_files::{LessonFiles, fetch_curriculum},
+    lesson_files::{LessonFiles, fetch_curriculum, fetch_summaries},
     progress::chosen_track,
 };
-use crate::platform::{fetch_text, use_refreshed, use_translation};
-
-/// Development servers have no summaries.
-pub async fn fetch_summaries(language: &Language) -> Option<Vec<Summary>> {
-    let file = crate::platform::site::has_summaries(&language.code).then(|| summaries_file(&language.code))?;
-    serde_json::from_str(&fetch_text(&file).await.ok()?).ok()
-}
+use crate::platform::{use_refreshed, use_translation};
 
 /// Only downloads the lesson if the site has no summary of it, or if an author has opened their own version in this tab.
 pub async fn summary(id: String, language: &Language, known: &[Summary]) -> Result<Summary, Text> {

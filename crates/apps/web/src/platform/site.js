@@ -13,6 +13,7 @@ export const root = () => site.root;
 export const program_file = name => site.programs + name;
 export const has_page = path => site.pages.includes(path);
 export const has_summaries = language => site.summaries.includes(language);
+export const is_page_of = lesson => site.files.includes(`lessons/${lesson}/lesson.json`);
 export const fetch_file = path => take(path) ?? site.fetch(path);
 // Only a development server's pages have no release.
 export const is_in_development = () => !site.release;

@@ -16,6 +16,8 @@ extern "C" {
     pub fn has_page(path: &str) -> bool;
     /// Whether the build wrote the lessons' summaries in this language.
     pub fn has_summaries(language: &str) -> bool;
+    /// Whether the HTML page is the one that was built for this lesson, or shows it.
+    pub fn is_page_of(lesson: &str) -> bool;
     fn fetch_file(path: &str) -> Promise;
     pub fn is_in_development() -> bool;
     #[wasm_bindgen(catch)]
