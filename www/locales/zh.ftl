@@ -2409,6 +2409,7 @@ board-did-let-go = 剩下的信全部送达，计时器照常运行。
 board-move-on = { $verb }：{ $thing }
 board-letter = { $from }寄给{ $to }的“{ $words }”
 board-link = { $from }和{ $to }之间的链路
+board-deliver-to = 投递给{ $node }
 board-left = 还剩 { $count } 次
 board-long-wait = 等到有事发生
 board-skip = 跳到结尾

@@ -443,17 +443,12 @@ fn the_check_refuses_a_repair_whose_right_option_falls_or_whose_wrong_one_holds(
 }
 
 #[test]
-fn a_level_ends_by_itself_once_no_order_of_deliveries_can_lose_it() {
+fn a_level_goes_on_until_the_learner_has_made_its_last_move() {
     let tie = ["timeout n1", "timeout n2", "deliver n1>n3 ask#1", "deliver n2>n4 ask#1"];
     let mut session = open("invent-raft", "split-vote");
-    assert_eq!(play(&mut session, &tie[..3]).saved.moves.len(), 3);
-    let won = play(&mut session, &tie[3..]);
-    assert!(matches!(won.task, Task::Won { is_gold: true, .. }), "{:?}", won.task);
-    assert_eq!((won.saved.moves.len(), won.frames.len()), (8, 5));
+    let decided = play(&mut session, &tie);
+    assert!(matches!(decided.task, Task::Play { .. }), "no order of deliveries can lose, but they're still to be made");
     assert_eq!(after(&mut session, Press::Back).saved.moves.len(), 3);
-
-    let mut short = open("invent-paxos", "second-thoughts");
-    assert_eq!(play(&mut short, &["request c2 propose sushi"]).saved.moves.len(), 1);
 
     let (game, board) = game("invent-raft");
     let saved = Saved { step: "split-vote".to_owned(), ..Saved::default() };

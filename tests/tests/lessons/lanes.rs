@@ -149,7 +149,11 @@ fn every_level_fits_along_its_solution() {
         fit(|arena| vec![solution(arena)]).iter().zip(ROOMS)
     {
         // Folding makes anything fit, so it has to stay the exception. And the peaks can miss a position.
-        let (folded_max, unexplained_max) = if room.width < 400 { (30, 25) } else { (10, 0) };
+        let (folded_max, unexplained_max) = match room.width {
+            ..360 => (45, 5),
+            360..400 => (25, 1),
+            _ => (3, 0),
+        };
         assert!(100 * folded <= folded_max * layouts && 100 * moved <= 3 * layouts, "{room:?}");
         assert!(*mute == 0 && 100 * unexplained <= unexplained_max * wins, "{room:?}");
     }

@@ -22,6 +22,8 @@ pub struct Moment {
     pub step: usize,
     /// What happens there, in one sentence.
     pub caption: String,
+    /// Whether it's the mistake, and not one of its conditions or results.
+    pub is_mistake: bool,
 }
 
 /// Up to `count` moments, in order. The last one does the damage. `rule` is the ID of the rule that has failed.
@@ -41,7 +43,13 @@ pub fn moments(trace: &Trace, events: &[Event<'_>], rule: Option<&str>, count: u
         }
     }
     chosen[..].compact_sort_by_key(|step| *step);
-    chosen.into_iter().map(|step| Moment { step, caption: caption(&events[step], rule) }).collect()
+    let uses_rule = |step: &&usize| events[**step].remark(rule).is_some_and(|remark| Some(&*remark.rule) == rule);
+    let uses = Vec::from_iter(chosen.iter().filter(uses_rule).copied());
+    let is_mistake = |step: usize| uses.contains(&step) || uses.is_empty() && step == fatal;
+    chosen
+        .iter()
+        .map(|&step| Moment { step, caption: caption(&events[step], rule), is_mistake: is_mistake(step) })
+        .collect()
 }
 
 /// The step that sets off the alarm, or else the last one that matters. If it only brings the news, it's the step that has
@@ -87,6 +95,7 @@ fn interest(trace: &Trace, events: &[Event<'_>], index: usize, rule: Option<&str
     if event.weight == Weight::None || remark.is_none() && !is_fault(event) && event.weight != Weight::Move {
         return 0;
     }
+    let later = || events[index + 1..].iter();
     // A promise to a person is what the damage later breaks.
     let promises = |later: &Event<'_>| {
         let is_answer = later.step.is_answer || matches!(later.change, Some(Change::Prize(_)));
@@ -104,13 +113,18 @@ fn interest(trace: &Trace, events: &[Event<'_>], index: usize, rule: Option<&str
     let goes_stale = event.change.is_none()
         && remark.is_some_and(|remark| !remark.is_refusal)
         && next.is_some_and(|later| asker(event).zip(asker(later)).is_some_and(|(first, second)| first != second));
+    let crowns = |later: &Event<'_>| {
+        later.change == Some(Change::Crown) && later.letter.is_some_and(|it| it.cause == Some(index))
+    };
+    let has_reasons = remark.is_some_and(|remark| remark.words.args.len() >= 3);
     let score = 1
+        + i32::from(has_reasons)
         + 3 * i32::from(goes_stale)
         + i32::from(event.step.is_move && event.letter.is_some() && remark.is_some())
         + i32::from(remark.is_some())
         + 5 * i32::from(remark.is_some_and(|remark| Some(&*remark.rule) == rule))
         + 5 * i32::from(is_fault(event))
-        + change.max(4 * i32::from(events[index + 1..].iter().any(promises)));
+        + change.max(4 * i32::from(later().any(promises))).max(3 * i32::from(later().any(crowns)));
     if index < trace.start { (score - 4).max(1) } else { score }
 }
 

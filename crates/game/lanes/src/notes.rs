@@ -114,9 +114,15 @@ impl Notes {
         spotted.iter().for_each(|(_, spot)| space.keep(Rect::around(*spot, size).grown(past.plan.flow.pick(10, 5))));
         for (number, (moment, spot)) in (1..).zip(spotted) {
             let (key, delay) = (format!("moment {}", moment.step), delay.map(|delay| delay + (number - 1) * MOMENT_MS));
+            let blame = if moment.is_mistake { "refusal" } else { "speech" };
             let count = Piece::line(&number.to_string(), SMALL).centered_in("count", Size::square(18)).is("sticker");
             self.pieces.push(
-                Piece::group(size, vec![count]).is("circle").around(spot).keyed(format!("{key} circle")).after(delay),
+                Piece::group(size, vec![count])
+                    .is("circle")
+                    .is(blame)
+                    .around(spot)
+                    .keyed(format!("{key} circle"))
+                    .after(delay),
             );
             let Some(caption) = space.put_near(shapes(&moment.caption, "callout", past.plan.flow, width), spot, 2_000)
             else {
@@ -127,10 +133,10 @@ impl Notes {
                 key.clone(),
                 caption.area,
                 ((spot.0 + rim.0, spot.1 + rim.1), REACH),
-                vec!["tail", "refusal"],
+                vec!["tail", blame],
                 delay,
             ));
-            self.pieces.push(caption.keyed(key).fact("data-moment", &moment.step).after(delay));
+            self.pieces.push(caption.is(blame).keyed(key).fact("data-moment", &moment.step).after(delay));
         }
     }
 

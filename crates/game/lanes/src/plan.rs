@@ -218,8 +218,14 @@ impl Draft<'_> {
             |seat: &SeatPeak| (seat.letters as i32).min(density.letter_lines) * i32::from(subject.shows_letters());
         let letters = most(self.seats.iter().zip(&stationery).map(|(seat, own)| lines(seat) * place(own)));
 
-        let wish = density.past * flow.pick(2, 1) + if matches!(subject.mode, Mode::Explaining(_)) { 100 } else { 0 };
-        let stage = if can_fold { self.stage.min(flow.pick(150, 34)) } else { self.stage };
+        // A run that's told needs more of its past, but nothing folds for that.
+        let is_told = matches!(subject.mode, Mode::Explaining(_) | Mode::Replaying) && !can_fold;
+        let wish = density.past * flow.pick(2, 1) + if is_told { flow.pick(460, 100) } else { 0 };
+        let stage = if can_fold || density.is_tight && flow == Flow::Right {
+            self.stage.min(flow.pick(160, 34))
+        } else {
+            self.stage
+        };
         let free = self.length - stage - cast - cuts;
         let cell = self.cell_size(density, pitch, unit.as_deref());
         let row = flow.pick(cell.width + 10, cell.height + ROW_HEAD + 3);
@@ -228,8 +234,10 @@ impl Draft<'_> {
         let buttons = most(keypads.iter().map(|keypad| keypad.length));
         if tail + letters + wish > free {
             can_fold.then_some(())?;
-            // What the argument depends on gives way last: one row stays, even if the past has no room at all.
+            // What the argument depends on gives way last: one row stays longer than the past and the statuses.
             let least = tail.min(buttons + row.max(TARGET));
+            let least =
+                if density.status_lines == 0 { least.min(free - letters).max(buttons + GAP).min(tail) } else { least };
             tail = (free - letters - wish).max((free - letters).min(tail * 2 / 3)).clamp(least, tail);
         }
         let length = self.length.max(self.length - free + tail + if subject.has_moves() { letters } else { 0 });
@@ -241,7 +249,7 @@ impl Draft<'_> {
         };
         let lanes = Vec::from_iter(self.seats.iter().zip(self.edges).zip(keypads).zip(stationery).map(lane));
         let server_buttons = most(lanes.iter().filter(|it| !it.node.is_client()).map(|it| it.keypad.length));
-        let rows = rows.min((tail - server_buttons) / row);
+        let rows = rows.min((tail - server_buttons) / row).max(0);
         let (is_tight, holdings) = (density.is_tight, end - tail);
         Some(Plan {
             flow,

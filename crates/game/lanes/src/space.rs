@@ -83,7 +83,7 @@ impl Space {
     }
 
     fn take(&mut self, piece: Piece) -> Piece {
-        self.keep(piece.area.grown(1));
+        self.keep(piece.area.grown(2));
         piece
     }
 }

@@ -36,26 +36,32 @@ impl Timeline {
     /// Fills the room between two places. The `moments` always stay. Steps after the `seen` ones are new.
     pub fn new(events: &[Event<'_>], moments: &[Moment], flow: Flow, (first, last): (i32, i32), seen: usize) -> Self {
         let is_key = |step: usize| moments.iter().any(|moment| moment.step == step);
-        let span = |step: usize| match events[step].weight {
-            _ if is_key(step) => flow.pick(80, 48),
+        let is_win = !moments.is_empty();
+        let zoomed = |step: usize, zoom: i32| match events[step].weight {
+            _ if is_key(step) => flow.pick(80, 48) * zoom.max(75) / 100,
             // A move's stretch is a button, except in a win.
-            Weight::Move if events[step].letter.is_some() && moments.is_empty() => flow.pick(80, TARGET),
-            Weight::Move if moments.is_empty() => flow.pick(48, TARGET),
-            weight if weight >= Weight::Remark && events[step].letter.is_some() => flow.pick(56, 26),
-            _ => flow.pick(36, 24),
+            Weight::Move if events[step].letter.is_some() && !is_win => (flow.pick(80, 0) * zoom / 100).max(TARGET),
+            Weight::Move if !is_win => TARGET,
+            weight if weight >= Weight::Remark && events[step].letter.is_some() => {
+                (flow.pick(56, 26) * zoom / 100).max(flow.pick(34, 20))
+            }
+            _ => (flow.pick(36, 24) * zoom / 100).max(flow.pick(22, 14)),
         };
         let room = last - first;
-        let total = |steps: &[usize]| steps.iter().map(|step| span(*step)).sum::<i32>();
         let with =
             |least: Weight| Vec::from_iter((0..events.len()).filter(|it| events[*it].weight >= least || is_key(*it)));
-        let all = [Weight::Chatter, Weight::Reply].map(with).into_iter().find(|steps| total(steps) <= room);
-        let mut steps = all.unwrap_or_else(|| {
-            with(if moments.is_empty() { flow.pick(Weight::Reply, Weight::Remark) } else { Weight::Reply })
-        });
+        // The steps move closer together before any of them goes, and closest in a win, which has to be complete.
+        let closest = if is_win { 60 } else { 75 };
+        let ways = [(Weight::Chatter, 100), (Weight::Reply, 100), (Weight::Reply, 85), (Weight::Reply, closest)];
+        let fits =
+            |(least, zoom): &(Weight, i32)| with(*least).iter().map(|it| zoomed(*it, *zoom)).sum::<i32>() <= room;
+        let (least, zoom) = ways.into_iter().find(fits).unwrap_or(ways[3]);
+        let (mut steps, span) = (with(least), |step: usize| zoomed(step, zoom));
+        let total = |steps: &[usize]| steps.iter().map(|step| span(*step)).sum::<i32>();
         let oldest = steps.first().copied();
         // A win keeps what matters most. While the learner plays, the newest steps stay.
-        if !moments.is_empty() {
-            steps[..].compact_sort_by_key(|step| rank(&events[*step], is_key(*step)));
+        if is_win {
+            steps[..].compact_sort_by_key(|step| rank(events, *step, is_key));
         }
         let mut left = room;
         let fitting = steps.iter().rev().take_while(|step| {
@@ -65,7 +71,7 @@ impl Timeline {
         let mut steps = steps.split_off(steps.len() - fitting.count());
         steps[..].compact_sort_by_key(|step| *step);
 
-        let percent = (100 * room / total(&steps).max(1)).clamp(100, if moments.is_empty() { 170 } else { 260 });
+        let percent = (100 * room / total(&steps).max(1)).clamp(100, if is_win { 260 } else { 170 });
         let start = last - steps.iter().map(|step| span(*step) * percent / 100).sum::<i32>();
         let old = steps.iter().filter(|step| **step < seen).count() as i32;
         let flight = FLIGHT_MS.0.min(FLIGHT_MS.1 / (steps.len() as i32 - old).max(1));
@@ -102,13 +108,12 @@ impl Timeline {
     }
 }
 
-/// After its moments, a win tells what people were promised, and then the learner's own moves.
-fn rank(event: &Event<'_>, is_key: bool) -> impl Ord + use<> {
-    let is_own = event.step.move_number > 0;
-    (
-        is_key,
-        is_own && matches!(event.change, Some(Change::Prize(_))),
-        is_own && event.step.verb != Verb::Wait,
-        event.weight,
-    )
+/// After its moments, a win tells what they have sent and what people were promised. Then come the changes.
+fn rank(events: &[Event<'_>], step: usize, is_key: impl Fn(usize) -> bool) -> impl Ord {
+    let event = &events[step];
+    let is_own = event.step.move_number > 0 && event.step.verb != Verb::Wait;
+    let is_from_key =
+        event.letter.and_then(|letter| letter.cause).is_some_and(&is_key) && event.weight > Weight::Chatter;
+    let is_promise = is_own && (event.step.is_answer || matches!(event.change, Some(Change::Prize(_))));
+    (is_key(step), is_promise || is_from_key, is_own, event.change.is_some(), event.weight)
 }

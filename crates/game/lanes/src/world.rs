@@ -66,7 +66,12 @@ pub fn world(subject: &Subject<'_>, trace: &Trace, flow: Flow, room: Size) -> Pi
     };
     let mut things = Vec::from_iter(ring.into_iter().chain(scissors).chain(letters.into_iter().map(sent)));
     let bands = bands(table, &plan);
-    things.extend(plan.lanes.iter().map(|lane| Seat::new(subject, &plan, lane).draw()));
+    // What a node gets appears once the letter that brings it has arrived.
+    let arrival = |lane: &Lane| {
+        let changed = events.iter().rposition(|event| event.node == Some(lane.node) && event.change.is_some())?;
+        timeline.delay_after(changed).filter(|_| changed >= subject.seen)
+    };
+    things.extend(plan.lanes.iter().map(|lane| Seat::new(subject, &plan, lane).draw().after(arrival(lane))));
 
     let arrived = (subject.seen < events.len()).then(|| timeline.delay_after(events.len()).unwrap_or(0));
     if has_stage {

@@ -81,11 +81,12 @@ pub fn random_moves(arena: &dyn Arena, seed: u64, count: u64) -> Vec<String> {
     moves
 }
 
-/// What a learner sees of a position. The letters' names only say how many came before them.
+/// What a learner sees of a position. The letters' names and numbers only say how many came before them.
 pub fn looks(arena: &dyn Arena) -> Option<Frame> {
     let mut frame = last_frame(arena, &[])?;
     frame.moves.clear();
-    frame.letters.iter_mut().for_each(|letter| letter.name.clear());
+    frame.steps = 0;
+    frame.letters.iter_mut().for_each(|letter| (letter.name, letter.serial) = Default::default());
     Some(frame)
 }
 

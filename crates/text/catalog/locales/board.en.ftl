@@ -38,6 +38,7 @@ board-did-let-go = The remaining letters arrive, and timers run.
 board-move-on = { $verb }: { $thing }
 board-letter = “{ $words }” from { $from } to { $to }
 board-link = the link between { $from } and { $to }
+board-deliver-to = Deliver to { $node }
 board-left = { $count } left
 board-long-wait = Wait until something happens
 board-skip = Skip to the end
@@ -299,7 +300,6 @@ client-waits = waiting for { $server } to answer “{ $request }”
 
 revision-attack-on = Your attack in “{ $title }”
 revision-flaw = , when your rule was still wrong:{" "}
-}
 revision-save = Save as a picture
 revision-safety = Why it’s safe
 revision-needs = needs { $count } of { $all }
