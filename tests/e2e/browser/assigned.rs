@@ -169,7 +169,6 @@ fn a_student_cannot_test_a_reason_on_the_page_for_grading(page: &Page) {
     page.go("#/lesson/problems-replicated-log");
     enter_name(page, "Sam");
     page.click("[data-action=give-up]");
-    page.click("[data-action=repair]");
     page.click("[data-choice]");
     page.click("[data-action=hand-in]");
     page.go_to(&field(page, "hand-in-link"));

@@ -135,7 +135,7 @@ fn each_attack_on_a_sheet_has_a_fatal_moment_and_fits() {
             let trace = win(id, level, &[]);
             let is_ring = trace.first.columns.is_empty() && trace.first.ring.is_some();
             let figure = with_names(prose(id).names, || attack(&[trace], &rule, 326));
-            assert!(figure.area.height <= 400 && figure.area.width <= 360, "{id}, {level}: {:?}", figure.area);
+            assert!(figure.area.height <= 500 && figure.area.width <= 360, "{id}, {level}: {:?}", figure.area);
             assert!(is_ring || !texts(&figure, "callout").is_empty(), "{id}, {level}");
         }
     }

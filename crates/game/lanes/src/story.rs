@@ -13,10 +13,13 @@ use crate::{
     subject::{Mode, Subject},
 };
 
-/// A win with its moments circled. `rule` is the ID of the rule that it breaks.
+/// A win with its moments circled, no higher than those need. `rule` is the ID of the rule that it breaks.
 pub fn attack(traces: &[Trace], rule: &str, width: i32) -> Piece {
-    let room = Size::new(width, 380 * traces.len() as i32);
-    story(traces, Mode::Explaining(Some(rule)), room)
+    let with_height =
+        |height: i32| story(traces, Mode::Explaining(Some(rule)), Size::new(width, height * traces.len() as i32));
+    let count = |figure: &Piece, kind| figure.all().iter().filter(|(_, it)| it.has(kind)).count();
+    let is_told = |figure: &Piece| count(figure, "callout") >= 2 || count(figure, "ring-counts") > 0;
+    [380, 440].into_iter().map(with_height).find(is_told).unwrap_or_else(|| with_height(500))
 }
 
 /// An operation with the paper's names. It's high enough for all of its letters, so that a reader can count them.
