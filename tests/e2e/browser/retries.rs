@@ -115,7 +115,7 @@ fn a_download_that_keeps_failing_ends_in_an_error_and_works_on_the_next_try() {
     ] {
         visit("retries-error", LAPTOP.still(), |page| {
             // The page only reads a game's sources if it has no compiled file.
-            page.host_loses(Some("/en.bin").filter(|_| file.ends_with(".json")));
+            page.host_loses(file.ends_with(".json").then_some("/en.bin"));
             keep_failing(page, file, TRIES);
             page.expect_in_console("the server answered 503");
             page.go(LESSON_PAGE);

@@ -38,7 +38,7 @@ pub fn layout(subject: &Subject<'_>, room: Size) -> Piece {
         }
         (_, _, traces) => Vec::from_iter(traces.first().map(|trace| world::world(subject, trace, flow, inside))),
     };
-    Piece::column(0, [head].into_iter().chain(worlds).chain([foot])).is("lanes").is(flow.pick("wide", "tall"))
+    Piece::column(0, [head].into_iter().chain(worlds).chain([foot])).class("lanes").class(flow.pick("wide", "tall"))
 }
 
 /// Two worlds, one above the other so that their times line up. If they're too high for that, they're side by side.
@@ -49,7 +49,7 @@ fn twins(subject: &Subject<'_>, worlds: [(&Frame, &Trace); 2], flow: Flow, room:
             let title = Piece::line(&t!("board-world", number = number), Font::hand(13));
             Piece::column(0, [title, world::world(&Subject { frame, ..*subject }, trace, flow, half)])
         };
-        Piece::lined_up(order, order.pick(16, 0), (1..).zip(worlds).map(world).collect()).is("twins")
+        Piece::lined_up(order, order.pick(16, 0), (1..).zip(worlds).map(world).collect()).class("twins")
     };
     let stacked = both(Flow::Down, Size::new(room.width, room.height / 2 - 16));
     if stacked.size().fits(room) || flow == Flow::Down {

@@ -50,7 +50,7 @@ pub fn unfolding(button: Piece, parts: Vec<Piece>) -> Piece {
     let is_hinted = parts.iter().flat_map(Piece::all).any(|(_, part)| part.has("hinted"));
     let card = Piece::column(10, parts);
     let size = Size::new(CARD, card.area.height);
-    button.is_if(is_hinted, "hinted").does(Action::Unfold(Box::new(card.centered_in("", size))))
+    button.class_if(is_hinted, "hinted").does(Action::Unfold(Box::new(card.centered_in("", size))))
 }
 
 pub fn heading(words: &str) -> Piece {
@@ -64,7 +64,7 @@ impl Subject<'_> {
         let left = offer.left.filter(|_| ![Verb::Request, Verb::LetGo].contains(&offer.verb));
         description.extend(left.map(|count| format!(" ({})", t!("board-left", count = count))));
         let press = Action::Press(Press::Move(offer.label.clone()), offer.is_possible.into());
-        let button = button.is_if(self.hinted == Some(&offer.label), "hinted").keyed(offer.label.clone());
+        let button = button.class_if(self.hinted == Some(&offer.label), "hinted").keyed(offer.label.clone());
         button.fact("data-move", &offer.label).fact("data-verb", offer.verb.word()).labeled(description).does(press)
     }
 
@@ -88,7 +88,7 @@ impl Subject<'_> {
             );
             return vec![
                 button
-                    .is("suspect")
+                    .class("suspect")
                     .fact("data-point", &node)
                     .labeled(words)
                     .does(Action::Press(Press::Point(node), 1)),

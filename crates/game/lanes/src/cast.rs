@@ -39,7 +39,7 @@ pub fn bands(table: &Table, plan: &Plan) -> Vec<Piece> {
         };
         let area = plan.flow.rect((start, start + plan.row_length() - plan.flow.pick(2, 1)), across);
         let head = row_head(row, area.width - 2).around((area.width / 2, plan.flow.pick(10, 8)));
-        Piece { area, parts: vec![head], ..Piece::default() }.is("band").is_if(row.verdict.is_some(), "decided")
+        Piece { area, parts: vec![head], ..Piece::default() }.class("band").class_if(row.verdict.is_some(), "decided")
     };
     (0..).zip(&table.rows[shown_rows(table, plan)]).map(band).collect()
 }
@@ -114,9 +114,11 @@ impl<'a> Seat<'a> {
         parts.iter_mut().for_each(|part| part.area = part.area.moved((-area.x, -area.y)));
         let (is_down, is_frozen) = (frame.down.contains(&node), frame.frozen.contains(&node));
         let color = if is_down { Color::Plain } else { subject.color_of(&frame.table, node) };
-        let seat = Piece { area, parts, ..Piece::default() }.is("seat").keyed(node.to_string()).colored(color);
-        let seat =
-            seat.is_if(is_down, "down").is_if(is_frozen, "frozen").is_if(subject.blocker == Some(node), "blocker");
+        let seat = Piece { area, parts, ..Piece::default() }.class("seat").keyed(node.to_string()).colored(color);
+        let seat = seat
+            .class_if(is_down, "down")
+            .class_if(is_frozen, "frozen")
+            .class_if(subject.blocker == Some(node), "blocker");
         let seat = seat.labeled(name(&node)).fact("data-node", &node);
         let moods = frame.table.people.iter().filter(|person| person.node == node);
         moods.fold(seat, |seat, person| seat.fact("data-mood", &format!("{:?}", person.mood)))
@@ -153,9 +155,9 @@ impl<'a> Seat<'a> {
         let sticker =
             sticker.map(|it| (side - it.area.width, side - it.area.height, it)).map(|(x, y, it)| it.at((x, y)));
         let more = (!is_whole).then(|| Piece::line("…", SMALL).padded("more", (3, 0)));
-        let stickers = prop.into_iter().chain(sticker).chain(more).map(|it| it.is("sticker"));
+        let stickers = prop.into_iter().chain(sticker).chain(more).map(|it| it.class("sticker"));
         let figure =
-            Piece { area, parts: [art].into_iter().chain(stickers).collect(), ..Piece::default() }.is("figure");
+            Piece { area, parts: [art].into_iter().chain(stickers).collect(), ..Piece::default() }.class("figure");
         if is_whole { figure } else { unfolding(figure, self.card()).labeled(t!("board-all-of", node = node)) }
     }
 
@@ -200,12 +202,12 @@ impl<'a> Seat<'a> {
         let fonts = &[Font::plain(plan.flow.pick(14, 12)), SMALL];
         let words = Piece::words_within(&status, fonts, Size::new(width, height));
         let says_all = words.is_some() || status.is_empty() || matches!(self.subject.mode, Mode::Explaining(_));
-        let words = words.filter(|_| !status.is_empty()).unwrap_or_default().is("status");
+        let words = words.filter(|_| !status.is_empty()).unwrap_or_default().class("status");
         let parts = match plan.flow {
             Flow::Right => {
                 let top = lane.middle() - (title.area.height + words.area.height) / 2;
                 let below = top + title.area.height;
-                vec![title.at((start + 6, top)), words.is("flush").at((start + 6, below))]
+                vec![title.at((start + 6, top)), words.class("flush").at((start + 6, below))]
             }
             Flow::Down => {
                 let (left, below) = (|it: &Piece| lane.middle() - it.area.width / 2, start + title.area.height);

@@ -33,14 +33,14 @@ fn scene(table: &Table, side: i32) -> Piece {
     let hurt = Vec::from_iter(table.people.iter().filter(|person| person.mood == Mood::Hurt).take(2));
     let figure = |person: &&Person| {
         let figure = Figure { node: person.node, expression: Expression::Hurt, is_leader: false };
-        Piece::art(Content::Figure(figure), side).colored(Color::Person(person.node.number().into())).is("pulls")
+        Piece::art(Content::Figure(figure), side).colored(Color::Person(person.node.number().into())).class("pulls")
     };
     let mut prizes =
         Vec::from_iter(hurt.iter().filter_map(|it| picture_of(it.prize.as_ref()?.thing.as_ref()?, side * 3 / 4)));
     prizes.dedup();
     let middle = match &prizes[..] {
         [one, other] => {
-            let small = |it: &Piece| Piece::art(it.content.clone(), side / 2).is("clashes");
+            let small = |it: &Piece| Piece::art(it.content.clone(), side / 2).class("clashes");
             Piece::row(0, [small(one), small(other)])
         }
         _ => prizes.pop().or_else(|| at_stake(table, side * 3 / 4)).map(torn).unwrap_or_default(),
@@ -65,6 +65,6 @@ fn at_stake(table: &Table, side: i32) -> Option<Piece> {
 }
 
 fn torn(thing: Piece) -> Piece {
-    let half = |kind| Piece::art(thing.content.clone(), thing.area.width).is(kind).is("sticker");
+    let half = |kind| Piece::art(thing.content.clone(), thing.area.width).class(kind).class("sticker");
     Piece::group(thing.size(), vec![half("left-half"), half("right-half")]).padded("", (4, 0))
 }

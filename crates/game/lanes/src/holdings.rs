@@ -76,20 +76,20 @@ impl<'a> Holdings<'a> {
     fn newest(&self, count: usize, room: Room) -> Piece {
         let answer = |(from, it): &(NodeId, Token)| {
             let parts = vec![
-                Piece::words(&name(from), SMALL, room.width() - 6).is("aside"),
+                Piece::words(&name(from), SMALL, room.width() - 6).class("aside"),
                 token(it, 18, SMALL, room.width() - 6),
             ];
             Piece::packed(Flow::Down, room.width() - 6, 2, parts).padded("heard", (3, 1))
         };
         let (side, font) = if room.is_tight { (30, Font::hand(13)) } else { (46, Font::hand(16)) };
         let mut parts =
-            Vec::from_iter(self.prize.map(|it| token(it, side.min(room.across), font, room.width()).is("prize")));
+            Vec::from_iter(self.prize.map(|it| token(it, side.min(room.across), font, room.width()).class("prize")));
         parts.extend(last(count, self.heard.iter().map(answer).collect()));
         parts.extend(self.exhibits.iter().map(|it| exhibit(it, count, room)));
         let details = self.details.iter().filter(|(node, _)| Some(*node) == self.node);
         parts.extend(last(
             count,
-            details.map(|(_, it)| Piece::words(&say(it), SMALL, room.width()).is("aside")).collect(),
+            details.map(|(_, it)| Piece::words(&say(it), SMALL, room.width()).class("aside")).collect(),
         ));
         Piece::packed(room.flow, room.across, room.flow.pick(6, 3), parts)
     }
@@ -112,7 +112,7 @@ impl Room {
 /// The last pieces of a list, behind the number of the others.
 fn last(count: usize, mut pieces: Vec<Piece>) -> Vec<Piece> {
     let folded = pieces.len().saturating_sub(count);
-    pieces.splice(..folded, (folded > 0).then(|| Piece::line(&format!("+{folded}"), SMALL).is("aside")));
+    pieces.splice(..folded, (folded > 0).then(|| Piece::line(&format!("+{folded}"), SMALL).class("aside")));
     pieces
 }
 
@@ -127,21 +127,21 @@ fn exhibit(exhibit: &Exhibit, count: usize, room: Room) -> Piece {
             let picture = lock.unwrap_or_else(|| Piece::picture("coin", side));
             let changes = Vec::from_iter(promised.iter().map(|change| money(*change, "+"))).join(", ");
             room.captioned(figures(vec![picture, large(&money(*balance, ""))]), &changes)
-                .is("coins")
-                .is_if(*balance < 0, "wrong")
+                .class("coins")
+                .class_if(*balance < 0, "wrong")
         }
         Exhibit::Score { thing, count, due } => {
             let picture = picture_of(thing, side).unwrap_or_else(|| Piece::words(&name(thing), SMALL, room.width()));
             let caption = if due > count { t!("board-score-due", count = *due) } else { String::new() };
             room.captioned(figures(vec![picture, large(&count.to_string())]), &caption)
-                .is("score")
-                .is_if(due > count, "wrong")
+                .class("score")
+                .class_if(due > count, "wrong")
         }
         Exhibit::Era { caption, number } => {
-            figures(vec![Piece::words(&say(caption), SMALL, room.width()).is("aside"), era(*number, None)])
+            figures(vec![Piece::words(&say(caption), SMALL, room.width()).class("aside"), era(*number, None)])
         }
         Exhibit::Phases { names, at } => {
-            let step = |index| Piece::new("phase", Size::new(8, 5)).is_if(Some(index) <= *at, "reached");
+            let step = |index| Piece::new("phase", Size::new(8, 5)).class_if(Some(index) <= *at, "reached");
             let caption = at.and_then(|at| names.get(at)).map(say).unwrap_or_default();
             Piece::column(2, [Piece::row(2, (0..names.len()).map(step)), Piece::words(&caption, SMALL, room.width())])
         }
@@ -158,8 +158,8 @@ fn key(holder: Option<NodeId>, lease: Option<Lease>, room: Room) -> Piece {
     let side = room.across.min(if room.is_tight { 44 } else { room.flow.pick(92, 68) });
     let mut dial = Piece::picture("key", side * 11 / 20).centered_in("dial", Size::square(side));
     dial.content = Content::Dial(lease);
-    dial.parts.extend(holder.map(|node| face(node, side / 2).at((side / 2, side / 2)).is("sticker")));
-    room.captioned(dial, &caption).is("lock-key").is_if(holder.is_none(), "free")
+    dial.parts.extend(holder.map(|node| face(node, side / 2).at((side / 2, side / 2)).class("sticker")));
+    room.captioned(dial, &caption).class("lock-key").class_if(holder.is_none(), "free")
 }
 
 fn money(amount: i64, plus: &str) -> String {
@@ -178,7 +178,7 @@ fn shelf(shelf: &Shelf, count: usize, room: Room) -> Piece {
     let inner = Room { across: room.across - 2 * padding, ..room };
     let heading = shelf.title.as_ref().map(say).or(storage).unwrap_or_default();
     let is_beside = room.flow == Flow::Right && room.across < 60;
-    let heading = Piece::words(&heading, SMALL, if is_beside { 80 } else { inner.width() }).is("aside");
+    let heading = Piece::words(&heading, SMALL, if is_beside { 80 } else { inner.width() }).class("aside");
     let across = inner.across - if room.flow == Flow::Right && !is_beside { heading.area.height + 2 } else { 0 };
 
     let kept = (0..)
@@ -195,7 +195,7 @@ fn shelf(shelf: &Shelf, count: usize, room: Room) -> Piece {
     let flow = if is_beside { Flow::Right } else { Flow::Down };
     Piece::lined_up(flow, if is_beside { 4 } else { 2 }, vec![heading, items])
         .padded("rack", (padding, padding))
-        .is(kind)
+        .class(kind)
 }
 
 fn item(item: &Item, number: Option<u64>, is_lost: bool, room: Room) -> Piece {
@@ -212,12 +212,12 @@ fn item(item: &Item, number: Option<u64>, is_lost: bool, room: Room) -> Piece {
     let side = if room.is_tight { 16 } else { 22 };
     let owner = item.owner.filter(|owner| owner.is_client());
     let picture = own_picture(&item.value).map(|it| Piece::picture(&it, side)).or(owner.map(|it| face(it, side)));
-    let number = number.map(|number| Piece::line(&number.to_string(), SMALL).is("aside"));
+    let number = number.map(|number| Piece::line(&number.to_string(), SMALL).class("aside"));
     let front = Piece::row(3, number.into_iter().chain(picture));
     let beside = width - front.area.width - 3;
     let words = Piece::words(&words, font, if font.narrowest(&words) <= beside { beside } else { width });
     let detail = item.detail.as_ref().filter(|_| !is_lost).map(|detail| with_node_names(&say(detail)));
-    let detail = detail.map(|detail| Piece::words(&detail, SMALL, width).is("aside"));
+    let detail = detail.map(|detail| Piece::words(&detail, SMALL, width).class("aside"));
     let main = Piece::packed(Flow::Down, width, 3, vec![front, words]);
     let is_low = room.flow == Flow::Right && main.area.height + 18 > room.across;
     let parts = Vec::from_iter([main].into_iter().chain(detail));

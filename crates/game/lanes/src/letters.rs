@@ -93,12 +93,12 @@ impl Stationery {
         let sides = other_moves(subject, letter, &offers, side);
         let is_folded = self.sides == Sides::Folded || sides.len() as i32 > self.side_count;
         let parts = if is_folded && !sides.is_empty() {
-            let paper = unfolding(paper.is("move"), vec![in_card(subject, letter, unit)]);
+            let paper = unfolding(paper.class("move"), vec![in_card(subject, letter, unit)]);
             Piece::group(self.paper, vec![paper.labeled(thing)])
         } else {
             let paper = match offers.iter().find(|offer| offer.verb == Verb::Deliver) {
-                Some(offer) => subject.as_move(paper.is("move"), offer, &say(&offer.words), &thing),
-                None => paper.is("sealed").labeled(thing),
+                Some(offer) => subject.as_move(paper.class("move"), offer, &say(&offer.words), &thing),
+                None => paper.class("sealed").labeled(thing),
             };
             Piece::lined_up(
                 if self.sides == Sides::Below { Flow::Down } else { Flow::Right },
@@ -107,7 +107,7 @@ impl Stationery {
             )
         };
         let color = subject.ink(&subject.frame.table, letter.from, &letter.wording);
-        let whole = Piece::group(self.size(), parts.parts).is("mail").keyed(letter.name.clone()).colored(color);
+        let whole = Piece::group(self.size(), parts.parts).class("mail").keyed(letter.name.clone()).colored(color);
         whole.fact("data-letter", &letter.name).fact("data-from", &letter.from).fact("data-to", &letter.to)
     }
 
@@ -117,7 +117,7 @@ impl Stationery {
         let short = format!("×{}", letters.len());
         let room = Size::new(self.paper.width - 6, self.paper.height - 4);
         let label = [&words, &short].into_iter().find_map(|it| Piece::words_within(it, &[Font::hand(14), SMALL], room));
-        let button = label.unwrap_or_default().centered_in("move", self.paper).is("pile").labeled(words);
+        let button = label.unwrap_or_default().centered_in("move", self.paper).class("pile").labeled(words);
         let pile = unfolding(button, letters.iter().map(|letter| in_card(subject, letter, unit)).collect());
         Piece::group(self.size(), vec![pile]).keyed(format!("pile {}", letters[0].to))
     }
@@ -132,13 +132,13 @@ fn description(subject: &Subject<'_>, Letter { from, to, wording, .. }: &Letter)
 /// A letter with all of its moves. A card can't open another one, so the points for a crash are below it.
 fn in_card(subject: &Subject<'_>, letter: &Letter, unit: Option<&str>) -> Piece {
     let (offers, thing) = (subject.offers_on(letter), description(subject, letter));
-    let paper = writing(subject, letter.from, &letter.wording, Size::new(CARD, 52), unit).0.is("sealed");
+    let paper = writing(subject, letter.from, &letter.wording, Size::new(CARD, 52), unit).0.class("sealed");
     let plain = Vec::from_iter(offers.iter().filter(|offer| offer.after.is_none()));
     let size = Size::new((CARD + GAP) / plain.len().max(1) as i32 - GAP, 44);
     let buttons = Piece::row(GAP, plain.into_iter().map(|offer| subject.button(offer, &thing, size)));
     let parts = [paper.labeled(thing), buttons].into_iter().chain(crash_points(subject, letter, &offers));
     let color = subject.ink(&subject.frame.table, letter.from, &letter.wording);
-    Piece::column(6, parts).is("mail").colored(color).fact("data-from", &letter.from).fact("data-to", &letter.to)
+    Piece::column(6, parts).class("mail").colored(color).fact("data-from", &letter.from).fact("data-to", &letter.to)
 }
 
 /// The buttons of a letter's moves besides its delivery.
@@ -178,7 +178,7 @@ fn writing(subject: &Subject<'_>, from: NodeId, wording: &Wording, size: Size, u
     let room = Size::new(size.width - if size.width > 100 { 12 } else { 6 }, size.height - 2 - STRIPE);
     let cargo = |side: i32| Vec::from_iter(wording.things.iter().filter_map(|id| picture_of(id, side)).take(2));
     let head = |has_name: bool, unit: Option<&str>, cargo: Vec<Piece>| {
-        let sender = has_name.then(|| Piece::line(&name(&from), SMALL).is("aside"));
+        let sender = has_name.then(|| Piece::line(&name(&from), SMALL).class("aside"));
         let parts = [face(from, 16)].into_iter().chain(sender).chain(wording.era.map(|it| era(it, unit)));
         Piece::row(2, parts.chain(cargo))
     };
@@ -199,5 +199,5 @@ fn writing(subject: &Subject<'_>, from: NodeId, wording: &Wording, size: Size, u
     let is_whole = whole.is_some();
     let words = whole.or_else(|| within(first_sentence(&text))).unwrap_or_else(|| Piece::line("…", SMALL));
     let content = Piece::row(2, [Piece::column(0, [head, words]), large]).around((size.width / 2, 2 + room.height / 2));
-    (Piece::group(size, vec![content]).is("paper"), is_whole)
+    (Piece::group(size, vec![content]).class("paper"), is_whole)
 }

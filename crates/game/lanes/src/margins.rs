@@ -26,9 +26,9 @@ pub fn head(subject: &Subject<'_>, flow: Flow, width: i32) -> Piece {
     let parts = subject.frame.budgets.iter().map(budget).chain(are_held.then(|| Piece::line(&t!("board-held"), font)));
     let time = t!(flow.pick("board-time-right", "board-time-down"));
     let is_ring = subject.frame.table.columns.is_empty() && subject.frame.table.ring.is_some();
-    let time = Piece::line(if is_ring { "" } else { &time }, font).is("aside");
+    let time = Piece::line(if is_ring { "" } else { &time }, font).class("aside");
     let room = width - time.area.width - 24;
-    let lines = Piece::packed(Flow::Down, room, 0, parts.map(|it| it.padded("", (6, 0))).collect()).is("budget");
+    let lines = Piece::packed(Flow::Down, room, 0, parts.map(|it| it.padded("", (6, 0))).collect()).class("budget");
     let size = Size::new(width, lines.area.height.max(font.line_height()) + flow.pick(10, 2));
     let left = flow.pick(time.area.width + 20, width - lines.area.width - GAP);
     Piece::group(size, vec![time.at((8, 0)), lines.at((left, 0))]).keyed("head".to_owned())
@@ -52,7 +52,7 @@ pub fn foot(subject: &Subject<'_>, width: i32) -> Piece {
         .find(|it| it.area.height <= lines_max * (TARGET + GAP) && it.area.width <= width - 8)
         .unwrap_or(folded);
     let (size, left) = (Size::new(width, rows.area.height.max(TARGET) + 2 * GAP), width - rows.area.width - GAP);
-    Piece::group(size, vec![rows.at((left, GAP))]).is_if(has_twin, "in-both").keyed("foot".to_owned())
+    Piece::group(size, vec![rows.at((left, GAP))]).class_if(has_twin, "in-both").keyed("foot".to_owned())
 }
 
 fn groups(subject: &Subject<'_>, is_tight: bool, is_folded: bool) -> Vec<Piece> {

@@ -95,7 +95,8 @@ impl Notes {
                 vec!["tail", if is_refusal { "refusal" } else { "speech" }],
                 delay,
             ));
-            self.pieces.push(bubble.is_if(is_refusal, "refusal").keyed(key).fact("data-speaker", &node).after(delay));
+            self.pieces
+                .push(bubble.class_if(is_refusal, "refusal").keyed(key).fact("data-speaker", &node).after(delay));
         }
     }
 
@@ -115,11 +116,11 @@ impl Notes {
         for (number, (moment, spot)) in (1..).zip(spotted) {
             let (key, delay) = (format!("moment {}", moment.step), delay.map(|delay| delay + (number - 1) * MOMENT_MS));
             let blame = if moment.is_mistake { "refusal" } else { "speech" };
-            let count = Piece::line(&number.to_string(), SMALL).centered_in("count", Size::square(18)).is("sticker");
+            let count = Piece::line(&number.to_string(), SMALL).centered_in("count", Size::square(18)).class("sticker");
             self.pieces.push(
                 Piece::group(size, vec![count])
-                    .is("circle")
-                    .is(blame)
+                    .class("circle")
+                    .class(blame)
                     .around(spot)
                     .keyed(format!("{key} circle"))
                     .after(delay),
@@ -136,7 +137,7 @@ impl Notes {
                 vec!["tail", blame],
                 delay,
             ));
-            self.pieces.push(caption.is(blame).keyed(key).fact("data-moment", &moment.step).after(delay));
+            self.pieces.push(caption.class(blame).keyed(key).fact("data-moment", &moment.step).after(delay));
         }
     }
 
@@ -176,7 +177,7 @@ impl Notes {
             self.pieces.extend(space.put_at(label, places, 8).map(|it| it.keyed("before".to_owned())));
         }
         for (number, places) in past.eras() {
-            let label = past.plan.unit.as_deref().map(|unit| era(number, Some(unit)).is("label"));
+            let label = past.plan.unit.as_deref().map(|unit| era(number, Some(unit)).class("label"));
             self.pieces
                 .extend(label.and_then(|it| space.put_at(it, places, 8)).map(|it| it.keyed(format!("era {number}"))));
         }
@@ -196,7 +197,8 @@ impl Notes {
             }
             let shape = |width| Piece::words(&say(&remark.words), Font::hand(12), width).padded("memory", (3, 1));
             let note = space.put_near(Vec::from([130, 96, 180].map(shape)), spot, 40);
-            self.pieces.extend(note.map(|it| it.is_if(remark.is_refusal, "no").keyed(format!("memory {}", stop.step))));
+            self.pieces
+                .extend(note.map(|it| it.class_if(remark.is_refusal, "no").keyed(format!("memory {}", stop.step))));
         }
     }
 }

@@ -285,10 +285,10 @@ impl Past<'_> {
             }
             (Verb::Deliver, _) if event.weight < Weight::Remark => Piece::new("dot", Size::square(9)),
             (Verb::Deliver, _) => Piece::new("dot", Size::square(side / 2 + 2))
-                .is_if(event.remark(None).is_some_and(|it| it.is_refusal), "no"),
+                .class_if(event.remark(None).is_some_and(|it| it.is_refusal), "no"),
             (verb, _) => Piece::art(Content::Verb(verb), side),
         };
-        let mark = Piece { label: None, ..mark }.is("mark").keyed(format!("mark {}", stop.step));
+        let mark = Piece { label: None, ..mark }.class("mark").keyed(format!("mark {}", stop.step));
         Some(mark.around(self.spot(stop)?).after(self.arrives(stop)))
     }
 
@@ -306,7 +306,7 @@ impl Past<'_> {
             let area: Rect = self.plan.flow.rect((from, to), self.breadth());
             let label = if number == 0 { t!("board-back-to-start") } else { t!("board-back-to", number = number) };
             let button = Piece { area, ..Piece::default() }
-                .is("way-back")
+                .class("way-back")
                 .keyed(format!("back {number}"))
                 .fact("data-back", &number);
             (number < now && to - from >= TARGET).then(|| button.labeled(label).does(Action::Press(press(number), 1)))

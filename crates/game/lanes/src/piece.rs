@@ -142,7 +142,7 @@ impl Stroke {
 
 impl Piece {
     pub(crate) fn new(kind: &'static str, size: Size) -> Self {
-        Self::group(size, Vec::new()).is(kind)
+        Self::group(size, Vec::new()).class(kind)
     }
 
     pub(crate) fn group(size: Size, parts: Vec<Self>) -> Self {
@@ -216,7 +216,7 @@ impl Piece {
 
     /// A box with this piece in its middle.
     pub(crate) fn centered_in(self, kind: &'static str, size: Size) -> Self {
-        Self::group(size, vec![self.around((size.width / 2, size.height / 2))]).is(kind)
+        Self::group(size, vec![self.around((size.width / 2, size.height / 2))]).class(kind)
     }
 
     /// A box with this much room to each side of this piece, and above and below it.
@@ -237,11 +237,11 @@ impl Piece {
         Self { area: Rect::around(center, self.size()), ..self }
     }
 
-    pub(crate) fn is(self, kind: &'static str) -> Self {
-        self.is_if(true, kind)
+    pub(crate) fn class(self, kind: &'static str) -> Self {
+        self.class_if(true, kind)
     }
 
-    pub(crate) fn is_if(mut self, condition: bool, kind: &'static str) -> Self {
+    pub(crate) fn class_if(mut self, condition: bool, kind: &'static str) -> Self {
         self.kinds.extend(Some(kind).filter(|kind| condition && !kind.is_empty()));
         self
     }

@@ -243,11 +243,11 @@ impl Draft<'_> {
         let length = self.length.max(self.length - free + tail + if subject.has_moves() { letters } else { 0 });
         let end = length - stage;
         let cuts = end - tail - cast - cuts;
-        let lane = |(((seat, edges), keypad), stationery): (((&&SeatPeak, &(i32, i32)), Keypad), Stationery)| {
+        let mut lanes = Vec::new();
+        for (((seat, edges), keypad), stationery) in self.seats.iter().zip(self.edges).zip(keypads).zip(stationery) {
             let places = ((cuts - flow.pick(170, 24)) / place(&stationery)).max((cuts >= place(&stationery)).into());
-            Lane { node: seat.node, edges: *edges, keypad, stationery, places }
-        };
-        let lanes = Vec::from_iter(self.seats.iter().zip(self.edges).zip(keypads).zip(stationery).map(lane));
+            lanes.push(Lane { node: seat.node, edges: *edges, keypad, stationery, places });
+        }
         let server_buttons = most(lanes.iter().filter(|it| !it.node.is_client()).map(|it| it.keypad.length));
         let rows = rows.min((tail - server_buttons) / row).max(0);
         let (is_tight, holdings) = (density.is_tight, end - tail);

@@ -26,10 +26,10 @@ pub fn small(ring: &Ring, flow: Flow, room: Size) -> Option<Piece> {
     (flow.along(room) >= flow.pick(400, 160)).then_some(())?;
     let circle = Circle { center: (side / 2, side / 2), radius: side / 2 - 2 };
     let mark = |(place, thing): &(u16, String)| {
-        Some(picture_of(thing, side / 5)?.is("sticker").around(circle.point((*place).into(), 76)))
+        Some(picture_of(thing, side / 5)?.class("sticker").around(circle.point((*place).into(), 76)))
     };
     let parts = [circle.keys(ring, &[], Size::square(side))].into_iter().chain(ring.marks.iter().filter_map(mark));
-    let ring = Piece::group(Size::square(side), parts.collect()).is("key-ring").is("small");
+    let ring = Piece::group(Size::square(side), parts.collect()).class("key-ring").class("small");
     Some(ring.around(flow.point(side / 2, flow.across(room) / 2)).keyed("ring".to_owned()))
 }
 
@@ -66,12 +66,13 @@ pub fn large(subject: &Subject<'_>, ring: &Ring, room: Size) -> Piece {
         );
         let content =
             Piece::column(1, [title, Piece::words(&verb, SMALL, label.width - 4)]).centered_in("ring-label", label);
-        let content =
-            content.is_if(server.is_member, "member").is_if(server.is_member && load(server) == fullest, "fullest");
+        let content = content
+            .class_if(server.is_member, "member")
+            .class_if(server.is_member && load(server) == fullest, "fullest");
         let content = Piece { area: *area, ..content }.colored(Color::Server(server.node.number().into()));
         let piece = offer
             .iter()
-            .fold(content, |it, offer| subject.as_move(it.is("move"), offer, &verb, &format!("{own} ({amount})")));
+            .fold(content, |it, offer| subject.as_move(it.class("move"), offer, &verb, &format!("{own} ({amount})")));
         piece.keyed(server.node.to_string())
     };
 
@@ -86,14 +87,14 @@ pub fn large(subject: &Subject<'_>, ring: &Ring, room: Size) -> Piece {
         )
     };
     let needless = (ring.needless > 0)
-        .then(|| Piece::words(&t!("board-ring-needless", count = ring.needless), SMALL, width).is("wrong"));
+        .then(|| Piece::words(&t!("board-ring-needless", count = ring.needless), SMALL, width).class("wrong"));
     let counts = [figure(fullest, t!("board-ring-fullest")), figure(ring.moved as usize, t!("board-ring-moved"))];
-    let counts = Piece::column(2, counts.into_iter().chain(needless)).is("ring-counts").around(circle.center);
+    let counts = Piece::column(2, counts.into_iter().chain(needless)).class("ring-counts").around(circle.center);
     let mut parts = vec![circle.keys(ring, &areas, above), counts];
     parts.extend(ring.servers.iter().zip(&areas).map(button));
     let kind = if alarm.is_some() { "alarm" } else { "bubble" };
     parts.extend(foot.map(|it| it.padded(kind, (8, 2)).around((room.width / 2, room.height - 20))));
-    Piece::group(room, parts).is("world").is("key-ring").is_if(alarm.is_some(), "broken")
+    Piece::group(room, parts).class("world").class("key-ring").class_if(alarm.is_some(), "broken")
 }
 
 fn load(server: &RingServer) -> usize {

@@ -79,7 +79,7 @@ pub fn cell(cell: &Cell, row: &Row, size: Size, unit: Option<&str>) -> (Piece, b
     spoken.extend((cell.state == CellState::Empty).then(|| t!("board-cell-empty")));
     // With a new key, new content pops up.
     let key = cell.token.iter().map(in_words).collect();
-    let mut piece = content.is("content").keyed(key).centered_in("cell", size).is_if(cell.is_final, "final");
+    let mut piece = content.class("content").keyed(key).centered_in("cell", size).class_if(cell.is_final, "final");
     piece.parts.extend(cell.was.as_ref().and_then(old_picture));
     let color = era_color(cell.token.as_ref().and_then(|token| token.era).or(row.title.era));
     (piece.fact("data-state", &format!("{:?}", cell.state)).colored(color).labeled(spoken.join(", ")), is_whole)
@@ -87,10 +87,10 @@ pub fn cell(cell: &Cell, row: &Row, size: Size, unit: Option<&str>) -> (Piece, b
 
 /// The ways to draw what's in a cell, starting with the one that says the most.
 fn contents(cell: &Cell, note: Option<&str>, room: Size, unit: Option<&str>) -> Vec<Piece> {
-    let note = note.and_then(|note| Piece::words_within(note, &[SMALL], room)).map(|note| note.is("aside"));
+    let note = note.and_then(|note| Piece::words_within(note, &[SMALL], room)).map(|note| note.class("aside"));
     let Some(own) = &cell.token else { return vec![note.unwrap_or_default()] };
     let old = cell.was.as_ref().filter(|old| old_picture(old).is_none());
-    let was = old.map(|old| token(&Token { era: None, ..old.clone() }, 18, SMALL, room.width).is("was"));
+    let was = old.map(|old| token(&Token { era: None, ..old.clone() }, 18, SMALL, room.width).class("was"));
     let plain = Token { era: None, ..own.clone() };
     let mut ways = Vec::new();
     for (was, note) in [(&was, &note), (&was, &None), (&None, &None)] {
@@ -111,5 +111,5 @@ fn contents(cell: &Cell, note: Option<&str>, room: Size, unit: Option<&str>) -> 
 }
 
 fn old_picture(token: &Token) -> Option<Piece> {
-    Some(picture_of(token.thing.as_ref()?, 18)?.padded("was", (2, 2)).is("sticker"))
+    Some(picture_of(token.thing.as_ref()?, 18)?.padded("was", (2, 2)).class("sticker"))
 }

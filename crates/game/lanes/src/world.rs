@@ -90,18 +90,18 @@ pub fn world(subject: &Subject<'_>, trace: &Trace, flow: Flow, room: Size) -> Pi
             .keyed(key.to_owned())
     };
     let has_coins = table.columns.iter().flat_map(|it| &it.exhibits).any(|it| matches!(it, Exhibit::Coins { .. }));
-    let mut parts = vec![floor(&plan, across).is_if(has_coins, "bank")];
+    let mut parts = vec![floor(&plan, across).class_if(has_coins, "bank")];
     parts.extend(
         backstory(&past, across)
             .into_iter()
-            .chain(bands.into_iter().map(|it| it.is("backdrop")))
+            .chain(bands.into_iter().map(|it| it.class("backdrop")))
             .chain(past.ways_back()),
     );
     parts.push(strokes("lines", lines));
     parts.extend(marks.into_iter().chain(things));
     parts.push(strokes("tails", notes.tails));
     parts.extend(notes.pieces);
-    Piece::group(size, parts).is("world").is_if(table.alarm.is_some(), "broken")
+    Piece::group(size, parts).class("world").class_if(table.alarm.is_some(), "broken")
 }
 
 /// In a win, everything else steps back from its moments.
@@ -111,8 +111,11 @@ fn stands_out(past: &Past<'_>, moments: &[Moment], step: usize) -> bool {
     step >= past.trace.start && weight >= least || moments.iter().any(|moment| moment.step == step)
 }
 
-/// The waiting letters in their places, and for each one that's drawn itself, its serial number and where its thread ends.
-fn letters(subject: &Subject<'_>, trace: &Trace, plan: &Plan) -> (Vec<Piece>, Vec<(usize, (i32, i32))>) {
+/// A waiting letter's serial number, and the point where its thread ends.
+type ThreadEnd = (usize, (i32, i32));
+
+/// The waiting letters in their places, and the thread's end of each one that's drawn itself.
+fn letters(subject: &Subject<'_>, trace: &Trace, plan: &Plan) -> (Vec<Piece>, Vec<ThreadEnd>) {
     let (mut pieces, mut ends) = (Vec::new(), Vec::new());
     for lane in plan.lanes.iter().filter(|lane| subject.shows_letters() && lane.places > 0) {
         let own = Vec::from_iter(subject.frame.letters.iter().filter(|letter| letter.to == lane.node));
@@ -173,7 +176,7 @@ fn cuts(subject: &Subject<'_>, plan: &Plan) -> (Vec<Stroke>, Vec<Piece>) {
             .map(mark)
             .find(|it| scissors.iter().all(|other| other.area != it.area));
         scissors
-            .extend(free.map(|it| it.is("scissors").labeled(t!("board-did-cut", from = one.node, to = other.node))));
+            .extend(free.map(|it| it.class("scissors").labeled(t!("board-did-cut", from = one.node, to = other.node))));
     }
     (lines, scissors)
 }
@@ -247,8 +250,8 @@ fn uncover(notes: &[Piece], marks: &mut Vec<Piece>, things: &mut [Piece]) {
 fn floor(plan: &Plan, across: i32) -> Piece {
     let start = plan.cast + plan.flow.pick(-8, most([plan.figure * 3 / 4, plan.figure - 14]));
     Piece { area: plan.flow.rect((start, plan.length), (0, across)), ..Piece::default() }
-        .is("place")
-        .is("backdrop")
+        .class("place")
+        .class("backdrop")
         .keyed("place".to_owned())
 }
 
@@ -264,5 +267,5 @@ fn backstory(past: &Past<'_>, across: i32) -> Option<Piece> {
         .or(timeline.is_folded.then_some(timeline.start))
         .filter(|end| *end > past.edge + 16 && *end <= past.plan.cuts)?;
     let area = past.plan.flow.rect((past.edge.max(timeline.start - 60), end), (0, across));
-    Some(Piece { area, ..Piece::default() }.is("earlier").is("backdrop").keyed("earlier".to_owned()))
+    Some(Piece { area, ..Piece::default() }.class("earlier").class("backdrop").keyed("earlier".to_owned()))
 }
