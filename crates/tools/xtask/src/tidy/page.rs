@@ -10,7 +10,7 @@ const PARTS: [(&str, &[&str]); 10] = [
     ("files", &["platform"]),
     ("widgets", &["platform", "files"]),
     ("lesson", &["platform", "files", "widgets"]),
-    ("board", &["files", "widgets"]),
+    ("board", &["widgets"]),
     ("teach", &["platform", "files", "widgets"]),
     ("game", &["platform", "files", "widgets", "lesson", "board", "teach"]),
     ("timed", &["platform", "files", "widgets", "lesson", "board", "teach"]),
@@ -162,7 +162,7 @@ fn each_part_only_uses_those_in_the_table() {
 fn a_game_loads_no_code_of_runs_with_a_clock_or_of_the_tools() {
     let page = Page::read();
     let main = Vec::from_iter(page.program("play").iter().map(|module| module.join("::")));
-    assert!(main.iter().any(|file| file == "game::board::table"), "this test doesn't even find the game's board");
+    assert!(main.iter().any(|file| file == "game::board::paint"), "this test doesn't even find the game's board");
     // `teach::dialogs` only lets the full program take over.
     let is_later = |file: &String| {
         ["timed", "teach::", "game::by_hand", "files::parsers"].iter().any(|start| file.starts_with(start))
