@@ -185,13 +185,28 @@ fn figure_8_is_explained_by_its_sale_its_vote_and_its_overwrite() {
 
 #[test]
 fn each_route_to_a_win_gets_its_own_moments() {
-    let (charge, lost) = ("Shop: “A new order! That’s $30.”", "“Your ticket!” never reaches Ada.");
-    assert_eq!(captions("what-can-go-wrong", "lost-ticket", &[], PHONE), [charge, lost, charge]);
     let vote_of = |server: &str| {
         let moves = ["deliver c1>n3 propose", &format!("deliver c2>{server} propose")];
         captions("invent-paxos", "first-vote", &moves, LAPTOP).join(" ")
     };
     assert!(vote_of("n4").contains("Lima: “I vote sushi.”") && vote_of("n5").contains("Pune: “I vote sushi.”"));
+}
+
+#[test]
+fn an_authors_caption_only_appears_if_the_run_has_its_move() {
+    let (charge, lost) = ("Shop: “A new order! That’s $30.”", "The ticket is lost. Ada can’t tell that she has paid.");
+    assert_eq!(captions("what-can-go-wrong", "lost-ticket", &[], PHONE), [charge, lost, charge]);
+    let mut names = Prose::parse(&file("invent-paxos/en.md")).expect("a text").names_in("first-vote");
+    names.0.push(("deliver c2>n4 propose".to_owned(), "Lima disagrees.".to_owned()));
+    let (game, board) = game("invent-paxos");
+    let (index, _) = levels(&game).find(|(_, level)| level.id == "first-vote").expect("it's there");
+    let arena = game.arena(board, index).expect("a level");
+    for (server, has_it) in [("n4", true), ("n5", false)] {
+        let win =
+            Position::after(&*arena, &["deliver c1>n3 propose".to_owned(), format!("deliver c2>{server} propose")]);
+        let layout = with_names(names.clone(), || win.layout(&*arena, None, LAPTOP));
+        assert_eq!(layout.text().contains("Lima disagrees."), has_it, "{server}");
+    }
 }
 
 #[test]

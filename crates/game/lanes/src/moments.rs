@@ -5,7 +5,7 @@ use quorum_game::{
     trace::Trace,
 };
 use quorum_kernel::{CompactSort, Text};
-use quorum_text::say;
+use quorum_text::{own_name, say};
 
 use crate::{
     events::{Change, Event, Weight},
@@ -30,14 +30,16 @@ pub struct Moment {
 pub fn moments(trace: &Trace, events: &[Event<'_>], rule: Option<&str>, count: usize) -> Vec<Moment> {
     let Some(fatal) = fatal_step(trace, events) else { return Vec::new() };
     let causes = causes_of(trace, events, fatal);
-    let score = |step: &usize| interest(trace, events, *step, rule) + 2 * i32::from(causes[*step]);
-    let mut candidates = Vec::from_iter((0..fatal).filter(|step| interest(trace, events, *step, rule) > 0));
+    let authors = authors_captions(trace, &events[..=fatal]);
+    let interest = |step: usize| interest(trace, events, step, rule) + 100 * i32::from(authors[step].is_some());
+    let score = |step: &usize| interest(*step) + 2 * i32::from(causes[*step]);
+    let mut candidates = Vec::from_iter((0..fatal).filter(|step| interest(*step) > 0));
     candidates[..].compact_sort_by_key(score);
     let mut chosen = vec![fatal];
     for step in candidates.into_iter().rev() {
         // A moment has to tell something new. Only the damage itself can be a repetition, such as a second charge.
         let topic = |step: usize| events[step].remark(rule).map_or(events[step].step.verb.word(), |it| &it.words.id);
-        let is_new = chosen[1..].iter().all(|other| topic(*other) != topic(step));
+        let is_new = authors[step].is_some() || chosen[1..].iter().all(|other| topic(*other) != topic(step));
         if is_new && chosen.len() < count && (chosen.len() < 3 || score(&step) >= 6) {
             chosen.push(step);
         }
@@ -46,10 +48,23 @@ pub fn moments(trace: &Trace, events: &[Event<'_>], rule: Option<&str>, count: u
     let uses_rule = |step: &&usize| events[**step].remark(rule).is_some_and(|remark| Some(&*remark.rule) == rule);
     let uses = Vec::from_iter(chosen.iter().filter(uses_rule).copied());
     let is_mistake = |step: usize| uses.contains(&step) || uses.is_empty() && step == fatal;
-    chosen
-        .iter()
-        .map(|&step| Moment { step, caption: caption(&events[step], rule), is_mistake: is_mistake(step) })
-        .collect()
+    let caption = |step: usize| authors[step].clone().unwrap_or_else(|| caption(&events[step], rule));
+    chosen.iter().map(|&step| Moment { step, caption: caption(step), is_mistake: is_mistake(step) }).collect()
+}
+
+/// For each step, the caption that the lesson has for its move. If a move is repeated, only the last one gets it.
+fn authors_captions(trace: &Trace, events: &[Event<'_>]) -> Vec<Option<String>> {
+    let label = |event: &Event<'_>| {
+        let (verb, node) = (event.step.verb.word(), event.node.filter(|_| event.weight > Weight::None)?);
+        Some(match event.step.letter.map(|letter| &trace.letters[letter]) {
+            Some(letter) => format!("{verb} {}>{node} {}", letter.from, letter.kind),
+            None => format!("{verb} {node}"),
+        })
+    };
+    let labels = Vec::from_iter(events.iter().map(label));
+    let caption =
+        |step: usize| own_name(labels[step].as_ref().filter(|_| !labels[step + 1..].contains(&labels[step]))?);
+    (0..labels.len()).map(caption).collect()
 }
 
 /// The step that sets off the alarm, or else the last one that matters. If it only brings the news, it's the step that has

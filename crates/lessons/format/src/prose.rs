@@ -75,6 +75,8 @@ pub struct Section {
     pub misses: Vec<Aside>,
     /// The names that only this step has, from `#### Names`.
     pub names: Names,
+    /// The captions of a win, each under its move, from `#### Moments`.
+    pub moments: Names,
     /// The incident's name in one paragraph, and then its damage, from `#### Incident`.
     pub incident: Vec<Block>,
     /// The text that appears once the step is done, from `#### Then`.
@@ -166,9 +168,9 @@ impl Prose {
         self.sections.iter().find(|section| section.id == step)
     }
 
-    /// The names in a step: its own, and then the lesson's.
+    /// The names in a step: its own and its captions, and then the lesson's.
     pub fn names_in(&self, step: &str) -> Names {
-        let own = self.section(step).into_iter().flat_map(|section| &section.names.0);
+        let own = self.section(step).into_iter().flat_map(|section| section.names.0.iter().chain(&section.moments.0));
         Names(own.chain(&self.names.0).cloned().collect())
     }
 

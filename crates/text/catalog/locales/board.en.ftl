@@ -219,6 +219,7 @@ board-rules = Your protocol
 board-rules-short = Rules
 board-left-out = What this sheet leaves out
 board-rule-new = new
+runs-details = Show the paper’s names and details
 board-rules-inherited = Show the first game’s rules
 board-blank = fill in this blank
 board-repair = Now repair it. The gremlin will attack your rule.

@@ -237,7 +237,6 @@ runs-export = Download this run
 runs-name = The run’s name
 runs-caption = Add a caption to this moment
 runs-panel = Rules, moves and levels
-runs-details = Show the paper’s names and details
 runs-verb-let-go = Let go (all letters arrive)
 level-verbs = Allowed moves, and how many in all
 runs-verbs-about = Choose which moves have buttons on the board.

@@ -5,7 +5,7 @@ use quorum_game::{
     screen::{RuleView, Stage, Task, Verdict},
 };
 use quorum_lesson::{Lesson, Step, prose::Prose};
-use yew::{Callback, Html, classes, html};
+use yew::{Callback, Html, UseStateHandle, classes, html};
 
 use super::{
     cases::{Cases, Tap},
@@ -60,6 +60,16 @@ pub fn rule_list(words: Words<'_>) -> Html {
             <>if rules(true).next().is_some() { <li class="marks"><label><input type="checkbox" />{ " " }{ t!("board-rules-inherited") }</label></li> }</>
             <>{ for rules(true).map(&item) }</>
         </ul>
+    }
+}
+
+/// Switches the board between everyday words and the paper's.
+pub fn details_switch(has_details: &UseStateHandle<bool>) -> Html {
+    let switch = has_details.clone();
+    html! {
+        <label class="switch">
+            <input type="checkbox" name="details" checked={**has_details} onchange={move |_| switch.set(!*switch)} />{ t!("runs-details") }
+        </label>
     }
 }
 

@@ -11,7 +11,7 @@ use yew::{
 use super::{
     GameSession,
     dock::dock,
-    rules::{rule_list, weak_rule, whole_sheet},
+    rules::{details_switch, rule_list, weak_rule, whole_sheet},
     takeaway::Takeaway,
     talk::talk,
     words::Words,
@@ -45,7 +45,7 @@ pub struct GameViewProps {
 #[component]
 pub fn GameView(GameViewProps { files, session, screen, on_next, on_takeaway, is_teaser }: &GameViewProps) -> Html {
     use_translation();
-    let is_settled = use_state_eq(|| true);
+    let (is_settled, has_details) = (use_state_eq(|| true), use_state_eq(|| false));
     let seed = SEED.with(|seed| *seed);
     let words = Words { lesson: &files.lesson, prose: &files.prose, screen, seed, is_graded: session.terms.is_graded };
     let press = &session.press;
@@ -64,9 +64,12 @@ pub fn GameView(GameViewProps { files, session, screen, on_next, on_takeaway, is
         <div class={classes!("game-view", asks.then_some("asking"))} data-place={place(&files.lesson)}
             data-whole-sheet={sheet.is_some().then_some("")} data-busy={session.is_busy.then_some("")}>
             { talk(words, *is_settled, if *is_teaser { "h2" } else { "h1" }) }
-            <>{ sheet.unwrap_or_else(|| html! { <Board key={screen.step} screen={screen.clone()} press={press.clone()} {on_settled} {is_resumed} {weak_rule} /> }) }</>
+            <>{ sheet.unwrap_or_else(|| html! { <Board key={screen.step} screen={screen.clone()} press={press.clone()} {on_settled} {is_resumed} {weak_rule} has_details={*has_details} /> }) }</>
             <>if !is_teaser {
-                <aside ref={rules} id="game-rules" popover="auto" aria-label={t!("board-rules")} tabindex="0"><h2>{ t!("board-rules") }</h2>{ rule_list(words) }</aside>
+                <aside ref={rules} id="game-rules" popover="auto" aria-label={t!("board-rules")} tabindex="0">
+                    <header><h2>{ t!("board-rules") }</h2>{ details_switch(&has_details) }</header>
+                    { rule_list(words) }
+                </aside>
             }</>
             { dock(words, session, *is_settled, on_next.as_ref(), on_takeaway.as_ref()) }
         </div>

@@ -64,6 +64,8 @@ fn is_for_students(lesson: &Lesson, section: &str, part: &str) -> bool {
     let step = lesson.steps.iter().find(|step| step.id() == section);
     match (part.split(' ').next().unwrap_or_default(), lesson.is_game()) {
         ("Hint", _) | ("Miss", true) => lesson.allow_hints,
+        // They name the winning moves.
+        ("Moments", _) => false,
         // It comes after a win, and leads to the repair.
         ("Then", true) => step.and_then(Step::level).is_some_and(|level| level.repair.is_some()),
         ("Note", true) => step.is_none(),

@@ -77,6 +77,8 @@ pub enum ProseFault {
     NotInEnglish(String),
     /// A line below `#### Names` is invalid. Contains the longest length of a name, and of a node's name.
     BadName(usize, usize),
+    /// A line below `#### Moments` is invalid. Contains the longest length of a caption.
+    BadMoment(usize),
     /// A button, a stake or a case with this ID has no name.
     MissingName(String),
     /// Only one of the two files has an incident for this section.
@@ -166,6 +168,7 @@ impl ProseFault {
             Self::UnknownAside("Hint", step, id) => with_step(Text::new("prose-unknown-hint"), step, id),
             Self::UnknownAside("Miss", step, id) => with_step(Text::new("prose-unknown-miss"), step, id),
             Self::BadName(max, node) => Text::new("prose-bad-name").with("max", *max).with("node", *node),
+            Self::BadMoment(max) => Text::new("prose-bad-moment").with("max", *max),
             Self::MissingName(id) => with_name(Text::new("prose-missing-name"), id),
             Self::UnmatchedIncident => Text::new("prose-incident"),
             Self::AnswerWithoutId(line) => with_name(Text::new("prose-answer-without-id"), line),

@@ -11,7 +11,7 @@ use super::{
 };
 
 /// The parts that a section can have after its introduction.
-const PARTS: [&str; 8] = ["Goal", "Question", "Button", "Hint", "Then", "Rule", "Names", "Incident"];
+const PARTS: [&str; 9] = ["Goal", "Question", "Button", "Hint", "Then", "Rule", "Names", "Moments", "Incident"];
 /// The parts that a section can have several of, each with an ID in parentheses.
 const ASIDES: [&str; 3] = ["Hint", "Note", "Miss"];
 
@@ -197,6 +197,7 @@ impl RawSection {
                 "Then" => section.then = chunk.blocks(findings),
                 "Rule" => section.rule = chunk.blocks(findings),
                 "Names" => section.names = Names::read(&chunk.text, chunk.line, findings),
+                "Moments" => section.moments = Names::read_moments(&chunk.text, chunk.line, findings),
                 "Incident" => section.incident = chunk.blocks(findings),
                 name => {
                     // An unknown part was already reported when the file was split.

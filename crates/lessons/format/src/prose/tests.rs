@@ -205,3 +205,17 @@ fn faulty_parts_are_left_out_and_the_rest_is_read() {
     assert!(Prose::parse(&bad).is_err(), "strict parsing rejects the file");
     assert!(Prose::read("## no title\n### T\n").is_err());
 }
+
+#[test]
+fn a_moment_needs_a_move_and_a_short_caption() {
+    let with = |line: &str| Prose::parse(&GOOD.replace("#### Then", &format!("#### Moments\n{line}\n\n#### Then")));
+    let prose = with("- (drop n1>c2 ticket) Lost.\n- (crash n9) Gone.").expect("it's valid");
+    assert_eq!(prose.names_in("split").get("drop n1>c2 ticket"), Some("Lost."));
+    assert!(prose.references.iter().any(|it| it.to == Target::Node("n9".parse().expect("a node"))));
+    let long = format!("- (crash n1) {}", "a".repeat(61));
+    for line in
+        ["- (n1) A", "- (lose n1>c1 ticket) A", "- (drop n1) A", "- (drop n1>c1 ask#2) A", "- (crash Oslo) A", &long]
+    {
+        assert_eq!(with(line).expect_err(line)[0].fault, ProseFault::BadMoment(60), "{line}");
+    }
+}

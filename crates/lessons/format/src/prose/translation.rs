@@ -65,6 +65,7 @@ fn facts(section: &Section) -> Facts {
     let asides = section.hints.iter().chain(&section.notes).chain(&section.misses);
     asides.for_each(|aside| add_blocks(&aside.text, &mut facts));
     add_names(&section.names, &mut facts);
+    add_names(&section.moments, &mut facts);
     facts
 }
 

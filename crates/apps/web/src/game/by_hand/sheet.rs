@@ -5,7 +5,7 @@ use yew::{Callback, Html, UseStateHandle, classes, html};
 
 use super::state::OpenRun;
 use crate::{
-    game::{choice, sentence},
+    game::{choice, rules::details_switch, sentence},
     lesson::ProseRenderer,
 };
 
@@ -52,12 +52,9 @@ pub fn rules(open: &OpenRun, screen: Option<&Screen>, has_details: &UseStateHand
         rule.options.iter().flat_map(|it| it.options.keys()).all(|id| !open.run.cluster.options.contains_key(id))
             && (rule.options.is_empty() || option_of(rule).is_some())
     };
-    let switch = has_details.clone();
     html! {
         <>
-            <label class="switch">
-                <input type="checkbox" name="details" checked={**has_details} onchange={move |_| switch.set(!*switch)} />{ t!("runs-details") }
-            </label>
+            { details_switch(has_details) }
             <ul class="rule-list">{ for game.rules().iter().filter(is_in_force).map(item) }</ul>
         </>
     }
