@@ -272,6 +272,15 @@ fn each_move_leaves_an_arrow_and_a_tap_on_the_past_goes_back(page: &Page) {
     assert_eq!(page.count("path.arrow"), 1);
 }
 
+#[browser_test(LAPTOP.still())]
+fn one_switch_gives_a_level_the_papers_names(page: &Page) {
+    page.go(PAXOS);
+    page.see(&letter("c1>n3"));
+    assert!(!page.text(".lanes").contains("Accept"));
+    page.click("[name=details]");
+    page.read(".lanes", "Accept");
+}
+
 #[browser_test(PHONE.still())]
 fn a_button_keeps_its_place_and_a_wait_can_run_to_the_next_expiry(page: &Page) {
     const PLACE: &str =

@@ -235,6 +235,8 @@ fn the_file_for_students_has_no_answers() {
         let tables = Vec::from_iter(parse(&theirs).steps.iter().filter_map(|it| Some(it.level()?.table()?.1.clone())));
         assert!(tables.iter().all(|table| table.holds.is_empty() && table.tempting.is_empty()));
     }
+    let captioned = GAME_KEY.replace("#### Goal", r"#### Moments\n- (crash n1) The winning move\n#### Goal");
+    assert!(captioned.contains("The winning move") && !for_students(&captioned).contains("The winning move"));
     // A repair looks the same whichever option holds.
     let mut other: Value = GAME_KEY.parse().expect("JSON");
     let repair = &mut other["steps"][0]["level"]["repair"];
