@@ -96,6 +96,7 @@ fn the_page_has_no_unused_messages() {
         "game/rules",
         "game/lanes",
         "timed/words",
+        "lessons/format",
         "lessons/gradebook",
         "lessons/class-import",
         "text/encoding",
