@@ -54,10 +54,7 @@ fn a_game_without_a_generator_gets_no_problems_and_any_other_lesson_keeps_its_ol
 
     // The later levels' generators need many more runs.
     let mut set: serde_json::Value = ours("lessons/problems-replicated-log/lesson.json").parse().expect("JSON");
-    set["steps"]
-        .as_array_mut()
-        .expect("steps")
-        .retain(|step| step["level"].is_null() || step["level"]["id"] == "two-winners");
+    set["steps"].as_array_mut().expect("steps").truncate(1);
     let homework = format!("// my notes\n{set}");
     folder.write("game/lesson.json", &homework);
     folder.run("lesson problems game --runs 40", 0);

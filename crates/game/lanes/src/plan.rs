@@ -218,9 +218,13 @@ impl Draft<'_> {
             |seat: &SeatPeak| (seat.letters as i32).min(density.letter_lines) * i32::from(subject.shows_letters());
         let letters = most(self.seats.iter().zip(&stationery).map(|(seat, own)| lines(seat) * place(own)));
 
-        // A run that's told needs more of its past, but nothing folds for that.
-        let is_told = matches!(subject.mode, Mode::Explaining(_) | Mode::Replaying) && !can_fold;
-        let wish = density.past * flow.pick(2, 1) + if is_told { flow.pick(460, 100) } else { 0 };
+        // A run that's told needs more of its past. Only a win's first moments are worth folding anything.
+        let for_telling = match subject.mode {
+            Mode::Explaining(_) | Mode::Replaying if !can_fold => flow.pick(460, 100),
+            Mode::Explaining(_) => 100,
+            _ => 0,
+        };
+        let wish = density.past * flow.pick(2, 1) + for_telling;
         let stage = if can_fold || density.is_tight && flow == Flow::Right {
             self.stage.min(flow.pick(160, 34))
         } else {

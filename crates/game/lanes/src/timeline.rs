@@ -37,7 +37,7 @@ impl Timeline {
     pub fn new(events: &[Event<'_>], moments: &[Moment], flow: Flow, (first, last): (i32, i32), seen: usize) -> Self {
         let is_key = |step: usize| moments.iter().any(|moment| moment.step == step);
         let is_win = !moments.is_empty();
-        let zoomed = |step: usize, zoom: i32| match events[step].weight {
+        let wished = |step: usize, zoom: i32| match events[step].weight {
             _ if is_key(step) => flow.pick(80, 48) * zoom.max(75) / 100,
             // A move's stretch is a button, except in a win.
             Weight::Move if events[step].letter.is_some() && !is_win => (flow.pick(80, 0) * zoom / 100).max(TARGET),
@@ -45,8 +45,15 @@ impl Timeline {
             weight if weight >= Weight::Remark && events[step].letter.is_some() => {
                 (flow.pick(56, 26) * zoom / 100).max(flow.pick(34, 20))
             }
-            _ => (flow.pick(36, 24) * zoom / 100).max(flow.pick(22, 14)),
+            _ => flow.pick(36, 24) * zoom / 100,
         };
+        // A mark must not touch the one before it, which can be a large one.
+        let needed = |event: &Event<'_>| match event.step.verb {
+            Verb::Wait => flow.pick(36, 24),
+            Verb::Deliver if event.change.is_none() => flow.pick(24, 18),
+            _ => flow.pick(30, 22),
+        };
+        let zoomed = |step: usize, zoom: i32| wished(step, zoom).max(needed(&events[step]));
         let room = last - first;
         let with =
             |least: Weight| Vec::from_iter((0..events.len()).filter(|it| events[*it].weight >= least || is_key(*it)));
