@@ -440,7 +440,7 @@ impl Page {
 }
 
 /// The name and term of each running leader with a term later than `arg`, highest term first.
-const LEADERS: &str = "all('.seat:not([data-status=down], [data-status=paused]):has(.head [href$=crown])')
+const LEADERS: &str = "all('.seat.leader:not([data-status=down], [data-status=paused])')
     .map(card => [card.dataset.node, Number(card.textContent.match(/term (\\d+)/i)?.[1])])
     .filter(([, term]) => term > arg).sort((a, b) => b[1] - a[1])";
 

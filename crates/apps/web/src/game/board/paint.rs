@@ -43,13 +43,13 @@ impl Painter<'_> {
                 let emit = Callback::from(move |()| (0..times).for_each(|_| game.emit(press.clone())));
                 let onclick = on_repeatable_click(key.clone(), emit);
                 (
-                    html! { <button {class} {style} title={label.clone()} aria-label={label} disabled={times == 0} {onclick}>{ content }</button> },
+                    html! { <button {class} {style} aria-label={name_of(piece, label.as_deref())} title={label} disabled={times == 0} {onclick}>{ content }</button> },
                     None,
                 )
             }
             Some(Action::Unfold(card)) => {
                 let id = format!("card-{}", self.cards.replace(self.cards.get() + 1));
-                let button = html! { <button {class} {style} title={label.clone()} aria-label={label} popovertarget={id.clone()}>{ content }</button> };
+                let button = html! { <button {class} {style} aria-label={name_of(piece, label.as_deref())} title={label} popovertarget={id.clone()}>{ content }</button> };
                 // A move changes what the card is about.
                 let close = |event: yew::MouseEvent| {
                     let button = event.target_dyn_into::<Element>().and_then(|it| it.closest("button").ok()?);
@@ -94,6 +94,12 @@ impl Painter<'_> {
             }
         }
     }
+}
+
+/// A button's name has to contain the words on it, or speech input can't find it. If the label doesn't, it's only the title.
+fn name_of(button: &Piece, label: Option<&str>) -> Option<String> {
+    let letters = |text: &str| String::from_iter(text.to_lowercase().matches(char::is_alphanumeric));
+    label.filter(|label| letters(label).contains(&letters(&button.text()))).map(str::to_owned)
 }
 
 fn late(delay: i32) -> String {
