@@ -27,7 +27,7 @@ fn a_situation_that_can_happen_comes_with_its_shortest_run(page: &Page) {
     page.must_be_accessible("the answer");
     page.hurry();
     page.click("[data-action=show-found]");
-    page.see(".sandbox[data-playing=false][data-event='3'] [data-node=n2] .head [href$=crown]");
+    page.see(".sandbox[data-playing=false][data-event='3'] [data-node=n2].leader");
     page.see_no("[data-verdict=wrong]");
 }
 

@@ -48,7 +48,7 @@ fn the_narrator_says_each_note_at_its_event(page: &Page) {
 fn earn_hint(page: &Page) {
     open_at(page, "notes", &[]);
     page.value("one('[data-main]').focus()", Value::Null);
-    while page.count("[data-node] .head:has([href$=crown])") == 0 {
+    while page.count("[data-node].leader") == 0 {
         assert_eq!(page.count("[data-hint]"), 0, "there is no leader yet");
         assert!(page.clock().event < 30, "a leader is elected");
         step(page, "ArrowRight");

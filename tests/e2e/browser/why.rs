@@ -11,7 +11,7 @@ fn two_leaders(page: &Page) {
         page.act(&format!("fire {candidate} election"));
         page.act(&format!("deliver {candidate}>{voter} RequestVote#1"));
         page.act(&format!("deliver {voter}>{candidate} Vote#1"));
-        page.see(&format!("[data-node={candidate}] .head [href$=crown]"));
+        page.see(&format!("[data-node={candidate}].leader"));
     }
     page.open_drawer("state");
     page.see("[data-property=election-safety][data-status=no]");
