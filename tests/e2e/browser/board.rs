@@ -276,9 +276,9 @@ fn each_move_leaves_an_arrow_and_a_tap_on_the_past_goes_back(page: &Page) {
 fn one_switch_gives_a_level_the_papers_names(page: &Page) {
     page.go(PAXOS);
     page.see(&letter("c1>n3"));
-    assert!(!page.text(".lanes").contains("Accept"));
+    assert!(!page.text(".lanes").contains("Offer"));
     page.click("[name=details]");
-    page.read(".lanes", "Accept");
+    page.read(".lanes", "Offer");
 }
 
 #[browser_test(PHONE.still())]

@@ -43,7 +43,7 @@ fn serve_languages(page: &Page) {
     page.host_gives("/locales/he.ftl", "hero-title = שלום\n");
     // The browser logs missing files to the console, so serve some text for every lesson.
     let prose = page.site_file("lessons/test-election/en.md");
-    for file in ["/eo.md", "/he.md", "/fr.md"] {
+    for file in ["/eo.md", "/he.md", "/fr.md", "/eo.bin", "/he.bin", "/fr.bin"] {
         page.host_gives(file, &prose);
     }
     let terms = r#"{"format":1,"terms":[{"id":"leader","term":"‹leader›","definition":"‹It leads.›"}]}"#;
@@ -118,8 +118,7 @@ fn all_text_on_the_start_page_is_translatable(page: &Page) {
     choose(page, "eo");
     page.read(".hero h1", "‹");
     page.read(".live [data-action=hint]", "‹");
-    const FROM_LESSONS: &str =
-        ".talk, .seat, .envelope .text, .path li, .invent li, .incident .name, .incident .name + p";
+    const FROM_LESSONS: &str = ".talk, .seat, .mail .paper, .path li, .invent li, .incident .name, .incident .name + p";
     // Skips data: node names, language names and numbers.
     const UNTRANSLATED: &str = "(() => {
         const walk = document.createTreeWalker(one('#app') ?? document.body, NodeFilter.SHOW_TEXT), bare = [];

@@ -125,8 +125,8 @@ fn the_next_lessons_engine_arrives_during_this_lesson_unless_data_is_saved() {
 
             page.go("#/lesson/what-can-go-wrong?step=slow-order");
             let was_read =
-                "performance.getEntriesByType('resource').some(entry => entry.name.includes('invent-paxos/en.md'))";
-            page.until("the next lesson to be read", was_read, Value::Null);
+                "performance.getEntriesByType('resource').some(entry => entry.name.includes('summaries/en.json'))";
+            page.until("the next lesson's summary to be read", was_read, Value::Null);
             page.run("setTimeout(() => quorumSite.offline.storeLoaded().then(arguments[0]), 500)");
             assert_eq!(has_engine(), !saves_data);
         });

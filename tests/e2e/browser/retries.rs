@@ -86,7 +86,7 @@ fn scripts_and_styles_that_load_later_arrive_after_a_failure(page: &Page) {
     wait_for_code(page, "TODO");
 
     fail_each(page, &["/playground.js", "/ring.css"], 1);
-    page.go("#/lesson/test-ring");
+    page.go("#/lesson/test-ring?step=thousand-keys");
     page.see("ring-playground .servers");
     page.until("the styles", IS_STYLED, Value::Null);
 }

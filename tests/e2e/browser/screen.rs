@@ -90,7 +90,7 @@ fn a_reboot_wipes_the_memory_and_keeps_the_disk(page: &Page) {
     open(page, "test-logs", "two-at-once");
     page.see_no(".move-bar [data-move=crash], .tap");
     page.click("[data-node=n3] [data-move=crash]");
-    page.read("[data-node=n3][data-status=down] .disk", "Term 1");
+    page.read("[data-node=n3][data-status=down] .summary", "Term 1");
     go_on_until(page, "the miss", "main === 'retry'");
     page.read(".thought", "A crashed leader doesn’t count.");
     must_be_readable(page);

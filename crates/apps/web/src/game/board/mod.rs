@@ -84,7 +84,7 @@ pub fn Board(props: &BoardProps) -> Html {
     let on_skip = move |_| end.map_or_else(|| settle.emit(()), |end| skipping.emit(end));
     html! {
         <section class="gameboard" aria-label={t!("board-label")}>
-            <div ref={stage} class="room">{ for room.map(|room| paint(&layout(&subject, room), press)) }</div>
+            <div ref={stage} class="room" data-loading={room.is_none().then_some("")}>{ for room.map(|room| paint(&layout(&subject, room), press)) }</div>
             <div class={classes!("footer", (screen.replay.is_none() && !props.is_sandbox).then_some("floating"))}>
                 <>if is_gremlins { { art::gremlin(false) } }</>
                 <p role="status">{ narration(frame) }</p>
