@@ -13,7 +13,9 @@ use quorum_game::{
 use quorum_kernel::NodeId;
 use quorum_lanes::{Mode, Piece, Size, Subject, WIDE, layout};
 use quorum_text::say;
-use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_mut_ref, use_node_ref};
+use yew::{
+    Callback, Html, Properties, classes, component, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq,
+};
 
 use self::{
     paint::paint,
@@ -57,6 +59,9 @@ pub fn Board(props: &BoardProps) -> Html {
     let seek = use_autoplay(screen, press, is_settled, props.is_resumed);
     let stage = use_node_ref();
     let room = use_size(stage.clone()).map(|size| Size::new(size.x as i32, size.y as i32));
+    // A hidden board never gets a size, and mustn't keep the page waiting.
+    let is_measured = use_state_eq(|| false);
+    use_effect_with(is_measured.setter(), |is_measured| is_measured.set(true));
     let steps = use_mut_ref(|| None::<(usize, usize)>);
     let Some(frame) = screen.frames.get(index) else { return Html::default() };
 
@@ -84,7 +89,7 @@ pub fn Board(props: &BoardProps) -> Html {
     let on_skip = move |_| end.map_or_else(|| settle.emit(()), |end| skipping.emit(end));
     html! {
         <section class="gameboard" aria-label={t!("board-label")}>
-            <div ref={stage} class="room" data-loading={room.is_none().then_some("")}>{ for room.map(|room| paint(&layout(&subject, room), press)) }</div>
+            <div ref={stage} class="room" data-loading={(!*is_measured).then_some("")}>{ for room.map(|room| paint(&layout(&subject, room), press)) }</div>
             <div class={classes!("footer", (screen.replay.is_none() && !props.is_sandbox).then_some("floating"))}>
                 <>if is_gremlins { { art::gremlin(false) } }</>
                 <p role="status">{ narration(frame) }</p>
