@@ -19,6 +19,9 @@ function copyScreen({ root, programs, phone }) {
     element.removeAttribute("popovertarget");
     const href = element.getAttribute("href");
     if (href) element.setAttribute("href", href.replace(programs, "../../app-PROGRAMS/").replace(root, "../../"));
+    // Their order depends on whether the element was new or reused.
+    const attributes = [...element.attributes].toSorted((one, other) => one.name.localeCompare(other.name, "en"));
+    for (const attribute of attributes) element.setAttributeNode(element.removeAttributeNode(attribute));
   }
   const html = copy.outerHTML.replaceAll("\n", "&#10;");
   return `<template data-first-screen lang="${document.documentElement.lang}">${html}</template>`;
