@@ -1,7 +1,7 @@
 (async () => {
-  // Wins "Make Ada pay twice" by dropping the first reply, and returns a GIF of that in Base64. This file is one expression.
+  // Wins the open level with the moves in `arg`, and returns a GIF of that in Base64. This file is one expression.
   const FRAME_MS = 60;
-  const READING_MS = 2200, PRESS_MS = 500, ENDING_MS = 4500;
+  const READING_MS = 1400, PRESS_MS = 500, ENDING_MS = 7000;
   const programs = performance.getEntriesByType("resource").map(({ name }) => /.*\/app-[^/]+\//.exec(name)).find(Boolean)[0];
   const { Film } = await import(`${programs}stage-export.js`);
   const find = css => document.querySelector(css);
@@ -26,17 +26,17 @@
   };
 
   moving().forEach(animation => animation.finish());
-  for (const verb of ["deliver", "drop", "deliver"]) {
+  for (const label of arg) {
     await film.add(READING_MS);
     // The film has no mouse pointer, so a ring shows which button is pressed.
-    const button = find(`.move[data-verb=${verb}]`);
+    const button = find(`[data-move="${label}"]`);
     button.style.boxShadow = "0 0 0 7px var(--gold)";
     await film.add(PRESS_MS);
     button.style.boxShadow = "";
     button.click();
     await playOut();
   }
-  if (!find("[data-main=next]")) throw new Error("The level isn't won. If its lesson has changed, update record_puzzle.js.");
+  if (!find(".callout")) throw new Error("The level isn't won. If its lesson has changed, update FILM_MOVES.");
   await film.add(ENDING_MS);
 
   const bytes = new Uint8Array(await film.finish().arrayBuffer());

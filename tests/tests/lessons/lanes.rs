@@ -184,6 +184,17 @@ fn figure_8_is_explained_by_its_sale_its_vote_and_its_overwrite() {
 }
 
 #[test]
+fn on_a_phone_figure_8s_captions_are_in_the_order_of_time() {
+    let (game, board) = game("invent-raft");
+    let (index, _) = levels(&game).find(|(_, level)| level.id == "figure-8").expect("it's there");
+    let arena = game.arena(board, index).expect("a level");
+    let win = Position::after(&*arena, &solution(&*arena));
+    let layout = in_language(&lesson("invent-raft"), "figure-8", "en", || win.layout(&*arena, Some("commit"), PHONE));
+    let tops = Vec::from_iter(layout.all().into_iter().filter(|it| it.1.has("callout")).map(|(area, _)| area.y));
+    assert!(tops.len() >= 3 && tops.is_sorted(), "{tops:?}");
+}
+
+#[test]
 fn each_route_to_a_win_gets_its_own_moments() {
     let vote_of = |server: &str| {
         let moves = ["deliver c1>n3 propose", &format!("deliver c2>{server} propose")];

@@ -125,10 +125,13 @@ impl Notes {
                     .keyed(format!("{key} circle"))
                     .after(delay),
             );
-            let Some(caption) = space.put_near(shapes(&moment.caption, "callout", past.plan.flow, width), spot, 2_000)
-            else {
-                continue;
-            };
+            let shapes = shapes(&moment.caption, "callout", past.plan.flow, width);
+            // Captions are read in the order of time, so each one stays beside its moment, even if it covers arrows.
+            let reach = past.plan.flow.pick(REACH + 60, 42);
+            let time = past.plan.flow.pick(spot.0, spot.1);
+            let stretch = past.plan.flow.rect((time - reach, time + reach), (0, i32::from(i16::MAX)));
+            let beside = space.put_inside(stretch, shapes.clone(), spot, 2_000);
+            let Some(caption) = beside.or_else(|| space.put_near(shapes, spot, 2_000)) else { continue };
             let rim = toward(spot, caption.area.nearest(spot), size.width / 2);
             self.tails.push(tail(
                 key.clone(),

@@ -46,9 +46,14 @@ impl Space {
 
     /// Puts one of several shapes of a note as close to a point as possible. Earlier shapes are better.
     pub fn put_near(&mut self, shapes: Vec<Piece>, point: Point, cost_max: i32) -> Option<Piece> {
+        self.put_inside(self.bounds, shapes, point, cost_max)
+    }
+
+    /// The same in a part of the board.
+    pub fn put_inside(&mut self, part: Rect, shapes: Vec<Piece>, point: Point, cost_max: i32) -> Option<Piece> {
         let (mut best, mut least) = (None, cost_max + 1);
         for (index, shape) in shapes.iter().enumerate() {
-            for area in self.areas_near(shape.size(), point) {
+            for area in self.areas_near(shape.size(), point).filter(|area| part.contains(*area)) {
                 let (near, center) = (area.nearest(point), area.center());
                 let off_center = ((center.0 - point.0).abs() + (center.1 - point.1).abs()) / 8;
                 let distance = (near.0 - point.0).abs() + (near.1 - point.1).abs() + off_center + 6 * index as i32;

@@ -6,8 +6,18 @@ use std::{env, fs, path::PathBuf};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use quorum_e2e::{LAPTOP, Page, Screen, palette, visit};
 
-/// With its margin, the animation is 1,000 pixels wide, so its text isn't scaled.
-const FILM_SCREEN: Screen = Screen { width: 976, height: 720, ..LAPTOP };
+/// A narrower window would fold the start of the run away.
+const FILM_SCREEN: Screen = Screen { width: 1_280, height: 780, ..LAPTOP };
+/// They win Raft's Figure 8.
+const FILM_MOVES: [&str; 7] = [
+    "timeout n1",
+    "deliver n1>n2 ask#2",
+    "deliver n1>n3 ask#2",
+    "deliver n1>n2 copy#3",
+    "timeout n3",
+    "deliver n3>n1 ask#2",
+    "deliver n3>n1 copy#3",
+];
 
 fn main() {
     let folder = env::args_os().nth(1).map(PathBuf::from).unwrap_or_else(|| panic!("pass the output folder"));
@@ -24,12 +34,12 @@ fn main() {
     }
 }
 
-/// Saves a GIF of the first lesson's first level, from its start until it's won.
+/// Saves a GIF of a level of Raft, from its start until it's won.
 fn record_puzzle(folder: &std::path::Path, name: &str, screen: Screen) {
     visit(name, screen, |page| {
-        page.go("#/lesson/what-can-go-wrong");
-        page.see(".game-view:not([data-busy]) .mail");
-        let encoded = page.value(include_str!("../record_puzzle.js"), "");
+        page.go("#/lesson/invent-raft?step=figure-8");
+        page.see(".game-view:not([data-busy]) .lanes");
+        let encoded = page.value(include_str!("../record_puzzle.js"), FILM_MOVES.as_slice());
         let gif = STANDARD.decode(encoded.as_str().unwrap_or_default()).unwrap_or_else(|why| panic!("{name}: {why}"));
         let file = folder.join(format!("{name}.gif"));
         fs::write(&file, &gif).unwrap_or_else(|why| panic!("{}: {why}", file.display()));
