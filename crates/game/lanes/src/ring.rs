@@ -61,7 +61,7 @@ pub fn large(subject: &Subject<'_>, ring: &Ring, room: Size) -> Piece {
         let title = Piece::packed(
             Flow::Down,
             label.width - 4,
-            2,
+            font.size / 3 + 1,
             [&own, &amount].map(|it| Piece::words(it, font, label.width - 4)).into(),
         );
         let content =

@@ -59,6 +59,8 @@ pub fn GameView(GameViewProps { files, session, screen, on_next, on_takeaway, is
     let asks = matches!(screen.task, Task::Exam { .. } | Task::Reason { .. } | Task::Sheet { .. })
         || matches!(screen.task, Task::Repair { .. } | Task::Write { .. } | Task::Rule { .. })
             && !screen.stays_at_win();
+    // A ring by itself has no letters and no variables.
+    let has_lanes = screen.frames.last().is_some_and(|frame| !frame.table.columns.is_empty());
     let weak_rule = weak_rule(words).cloned();
     html! {
         <div class={classes!("game-view", asks.then_some("asking"))} data-place={place(&files.lesson)}
@@ -67,7 +69,7 @@ pub fn GameView(GameViewProps { files, session, screen, on_next, on_takeaway, is
             <>{ sheet.unwrap_or_else(|| html! { <Board key={screen.step} screen={screen.clone()} press={press.clone()} {on_settled} {is_resumed} {weak_rule} has_details={*has_details} /> }) }</>
             <>if !is_teaser {
                 <aside ref={rules} id="game-rules" popover="auto" aria-label={t!("board-rules")} tabindex="0">
-                    <header><h2>{ t!("board-rules") }</h2>{ details_switch(&has_details) }</header>
+                    <header><h2>{ t!("board-rules") }</h2>if has_lanes { { details_switch(&has_details) } }</header>
                     { rule_list(words) }
                 </aside>
             }</>
