@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// The least room that the board has in windows of 360×640, 390×720, 1366×657 and 1440×900. A browser test checks that.
-pub const ROOMS: [Size; 4] = [Size::new(352, 410), Size::new(382, 490), Size::new(1_318, 410), Size::new(1_392, 560)];
+pub const ROOMS: [Size; 4] = [Size::new(352, 395), Size::new(382, 452), Size::new(1_318, 400), Size::new(1_392, 532)];
 
 /// A warning for a level's author if it doesn't fit one of the [`ROOMS`]. A level's start already has the room for its peaks.
 pub fn misfit(screen: &Screen) -> Option<Text> {
