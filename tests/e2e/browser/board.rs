@@ -235,6 +235,8 @@ fn unlike_the_layout(screen: Screen, room: Size) -> Vec<String> {
                 page.see(&format!("#app [data-step={step}] .game-view:not([data-busy]) .lanes"));
                 page.click("[data-action=hint]");
                 page.see(".advice");
+                // A hint can change the room, and the new layout comes a frame later.
+                page.until("the board to fit", "one('.lanes').offsetHeight <= one('.room').clientHeight", Value::Null);
                 let found = page.value(FAULTS, json!([room.width, room.height]));
                 let place = format!("{}/{step}, {} px, {}", game.id, screen.width, screen.language);
                 faults.extend((found != "").then(|| format!("{place}: {found}")));
