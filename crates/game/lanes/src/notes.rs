@@ -20,6 +20,8 @@ use crate::{
 
 /// How long a win stays at each of its moments, in milliseconds.
 pub const MOMENT_MS: i32 = 1_100;
+/// The height of the strip around a moment in which its caption counts as level with it.
+const CAPTION_ROW: i32 = 84;
 /// How many nodes get a bubble at once. They're the last ones that have said different things.
 const SPEAKERS_MAX: usize = 3;
 
@@ -126,11 +128,9 @@ impl Notes {
                     .after(delay),
             );
             let shapes = shapes(&moment.caption, "callout", past.plan.flow, width);
-            // Captions are read in the order of time, so each one stays beside its moment, even if it covers arrows.
-            let reach = past.plan.flow.pick(REACH + 60, 42);
-            let time = past.plan.flow.pick(spot.0, spot.1);
-            let stretch = past.plan.flow.rect((time - reach, time + reach), (0, i32::from(i16::MAX)));
-            let beside = space.put_inside(stretch, shapes.clone(), spot, 2_000);
+            // Where time runs down, captions are read from the top. So each stays level with its moment, even over arrows.
+            let row = (past.plan.flow == Flow::Down).then(|| Rect::around(spot, Size::new(2 * width, CAPTION_ROW)));
+            let beside = row.and_then(|row| space.put_inside(row, shapes.clone(), spot, 2_000));
             let Some(caption) = beside.or_else(|| space.put_near(shapes, spot, 2_000)) else { continue };
             let rim = toward(spot, caption.area.nearest(spot), size.width / 2);
             self.tails.push(tail(
