@@ -3,7 +3,8 @@
 use super::Check;
 use crate::shell::Shell;
 
-pub const CHECKS: &[Check] = &[("slow-worker", notices_a_slow_task), ("wrong-answer", deals_the_same_rows_again)];
+pub const CHECKS: &[Check] =
+    &[("slow-worker", a_backup_beats_the_straggler), ("wrong-answer", deals_the_same_rows_again)];
 
 pub fn start(shell: &mut Shell) {
     shell.set("SPARK_LOCAL_IP", "127.0.0.1");
@@ -19,13 +20,37 @@ fn job(shell: &Shell, master: &str, lines: &str) {
     shell.write("job.py", &format!("{session}\n{lines}\nspark.stop()"));
 }
 
-fn notices_a_slow_task(shell: &mut Shell, code: &str) {
-    // Only a cluster speculates. The backup itself would need a second machine.
-    let lines = "import time
-spark.sparkContext.setLogLevel('INFO')
-spark.sparkContext.parallelize([0] * 19 + [30], 20).foreach(time.sleep)";
-    job(shell, "local-cluster[1,2,1024]", lines);
-    shell.prints(code, "as speculatable");
+/// Adds up 20 squares. The first attempt at the last one is the straggler.
+const SQUARES: &str = "import os, pyspark, time
+straggle, log = int(os.environ['STRAGGLE']), os.path.abspath('attempts.log')
+def square(number):
+    attempt = pyspark.TaskContext.get().attemptNumber()
+    if number == 20:
+        with open(log, 'a') as file: print(attempt, file=file)
+        if attempt == 0: time.sleep(straggle)
+    return number * number, attempt
+squares, attempts = zip(*spark.sparkContext.parallelize(range(1, 21), 20).map(square).collect())
+print(f'sum {sum(squares)} from attempt {attempts[-1]}, started: {open(log).read().split()}')";
+
+fn a_backup_beats_the_straggler(shell: &mut Shell, code: &str) {
+    let master = format!("spark://127.0.0.1:{}", shell.port("MASTER"));
+    job(shell, &master, SQUARES);
+    shell.write("cluster.conf", "spark.master.rest.enabled false");
+    let start = |class: &str, host: &str| {
+        format!(
+            "spark-class org.apache.spark.deploy.{class} --host {host} --webui-port 0 --properties-file cluster.conf"
+        )
+    };
+    shell.start("master", &format!("{} --port $MASTER", start("master.Master", "127.0.0.1")));
+    shell.wait_for("cat master.log", "ALIVE");
+    // Spark only starts a backup on a host with another name.
+    for (name, host) in [("oslo", "127.0.0.1"), ("lima", "localhost")] {
+        shell.start(name, &format!("{} --cores 1 --memory 1g {master}", start("worker.Worker", host)));
+        shell.wait_for(&format!("cat {name}.log"), "Successfully registered");
+    }
+    shell.prints("STRAGGLE=30 spark-submit job.py", "sum 2870 from attempt 0, started: ['0']");
+    // This straggler is slower still, so that the backup also wins on a busy machine.
+    shell.prints(&format!("export STRAGGLE=180\n{code}"), "sum 2870 from attempt 1,");
 }
 
 fn deals_the_same_rows_again(shell: &mut Shell, code: &str) {
