@@ -205,6 +205,27 @@ impl<C: LabelText> Client<C> {
     pub fn step<P: Replicated<Request = C>>(&mut self, config: &P::Config, input: Input<P>, fx: &mut Effects<'_, P>) {
         Handler { config, id: self.id, state: self, fx }.step(input);
     }
+
+    /// Gives the current call a serial number from a later start, as a buggy variant does.
+    pub fn renumber(&mut self, boot: u32)
+    where
+        C: Clone,
+    {
+        self.serial.boot = boot;
+        self.call.iter_mut().for_each(|call| Arc::make_mut(call).serial = self.serial);
+    }
+
+    /// Sends a command that would have to wait, with the serial number that it'll get, as a buggy variant does.
+    pub fn send_ahead<P: Replicated<Request = C>>(&self, command: &C, fx: &mut Effects<'_, P>)
+    where
+        C: Clone,
+    {
+        if self.call.is_some() {
+            let serial = Serial { number: self.serial.number + 1 + self.queue.len() as u32, ..self.serial };
+            fx.rule("client");
+            fx.send(self.server, P::request(Arc::new(Call { client: self.id, serial, command: command.clone() })));
+        }
+    }
 }
 
 crate::handler!();

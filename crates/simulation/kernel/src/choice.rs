@@ -22,6 +22,13 @@ pub struct Choice {
     pub program: Option<Program>,
 }
 
+impl Choice {
+    /// Its servers and clients.
+    pub fn members(&self) -> crate::Members {
+        crate::Members { servers: self.servers, clients: self.clients }
+    }
+}
+
 /// The IDs in a text such as `no-expiry+deletes-anyones`, which names several buggy variants or properties.
 pub fn joined_ids(text: Option<&str>) -> impl Iterator<Item = &str> {
     text.into_iter().flat_map(|text| text.split('+'))

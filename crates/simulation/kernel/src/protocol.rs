@@ -109,7 +109,7 @@ pub enum Input<P: Protocol> {
 }
 
 /// How many servers and clients take part: `n1` to `n{servers}`, `c1` to `c{clients}`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Members {
     /// How many servers, at most 127.
     pub servers: u8,

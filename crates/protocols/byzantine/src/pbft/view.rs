@@ -71,7 +71,7 @@ impl LabProtocol for Pbft {
     type Predicate = Predicate;
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
-        let members = Members { servers: choice.servers, clients: choice.clients };
+        let members = choice.members();
         let (traitors, lies) = (TRAITORS.of(&choice.options)? as u8, LIES.of(&choice.options)? == 1);
         Ok(Config { members, traitors, lies, bugs: Bugs::default() })
     }

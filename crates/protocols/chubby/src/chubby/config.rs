@@ -34,7 +34,7 @@ impl Config {
         let lease = Some(MasterLease { lasts: 250, granted: 300 });
         let (ttl, lock_delay) = (TTL.of(&choice.options)?, LOCK_DELAY.of(&choice.options)?);
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             slots: slots::Config {
                 election: 300..=500,
                 lease,

@@ -39,7 +39,7 @@ impl LabProtocol for MultiPaxos {
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         Ok(Config {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             slots: slots::Config {
                 window: WINDOW.of(&choice.options)?,
                 prepares_each: PREPARE_EACH.of(&choice.options)? == 1,

@@ -49,7 +49,7 @@ impl Config {
         // The base needs r + 1 servers.
         let room = choice.servers - (SUCCESSORS as u8 + 1);
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             ids: IDS.iter().filter(|(_, size)| *size <= choice.servers).map(|(id, _)| *id).collect(),
             newcomers: room.min(NEWCOMERS.of(&choice.options)? as u8),
             has_fingers: FINGERS.of(&choice.options)? == 1,

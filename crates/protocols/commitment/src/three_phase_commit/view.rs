@@ -29,7 +29,7 @@ impl LabProtocol for ThreePhaseCommit {
     type Predicate = Predicate;
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
-        let members = Members { servers: choice.servers, clients: choice.clients };
+        let members = choice.members();
         Ok(Config { members, timeout: TIMEOUT.of(&choice.options)?, bugs: Bugs::default() })
     }
 

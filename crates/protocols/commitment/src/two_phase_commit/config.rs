@@ -138,7 +138,7 @@ impl Config {
         let [start, commits, aborts, _] = PRESUME.read(options, &[false, true]);
         let [_, _, _, unknown] = PRESUME.read(options, &[Decision::Abort, Decision::Commit]);
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             votes: 200..=200,
             resend: 150..=200,
             inquire: 150..=250,

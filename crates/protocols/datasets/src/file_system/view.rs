@@ -90,7 +90,7 @@ impl LabProtocol for FileSystem {
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         Ok(Config {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             copies: (COPIES.of(&choice.options)? as usize).min(usize::from(choice.servers) - 1),
             chunk_size: CHUNK_SIZE.of(&choice.options)? as usize,
             capacity: CAPACITY.of(&choice.options)? as usize,

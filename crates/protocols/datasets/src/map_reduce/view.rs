@@ -87,7 +87,7 @@ impl LabProtocol for MapReduce {
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         Ok(Config {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             maps: MAPS.of(&choice.options)?,
             reduces: REDUCES.of(&choice.options)?,
             has_backups: BACKUPS.of(&choice.options)? == 1,

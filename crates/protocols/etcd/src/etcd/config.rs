@@ -38,7 +38,7 @@ impl Config {
         let mut raft = raft::Config::new(counter::Config::chosen(choice)?.others());
         (raft.snapshot_every, raft.kept_entries) = (1, KEPT_ENTRIES);
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             raft,
             counter: counter::Config::chosen(choice)?,
             ttl: TTL.of(&choice.options)?,

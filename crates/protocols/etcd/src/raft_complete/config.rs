@@ -46,6 +46,10 @@ pub struct Config {
     pub never_retries: bool,
     /// A bug: a client that restarts uses the same serial numbers again.
     pub reuses_numbers: bool,
+    /// A bug: a client gives each retry a new serial number.
+    pub renumbers_retries: bool,
+    /// A bug: a client sends each command at once, although an earlier one is still unanswered.
+    pub sends_ahead: bool,
     pub follower_reads: FollowerReads,
     /// The store before its first command.
     pub empty: Store,
@@ -71,6 +75,8 @@ impl Config {
             snapshot_forgets_clients: false,
             never_retries: false,
             reuses_numbers: false,
+            renumbers_retries: false,
+            sends_ahead: false,
             follower_reads: FollowerReads::Never,
             empty: Store::empty(options),
         })

@@ -135,7 +135,17 @@ impl Protocol for RaftComplete {
         match state {
             State::Server(state) => Handler { config, id, state, fx }.step(input),
             State::Client(_) if config.never_retries && matches!(input, Input::Timer(Timer::Retry)) => {}
-            State::Client(client) => client.step(config, input, fx),
+            State::Client(client) => {
+                match &input {
+                    Input::Timer(_) if config.renumbers_retries => {
+                        client::count_start(Write::Boot, fx);
+                        client.renumber(fx.disk().boots);
+                    }
+                    Input::Request(command) if config.sends_ahead => client.send_ahead(command, fx),
+                    _ => {}
+                }
+                client.step(config, input, fx);
+            }
         }
     }
 }

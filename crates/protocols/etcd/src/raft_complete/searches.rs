@@ -1,6 +1,7 @@
 //! The buggy variants, and the searches that are worth running.
 
-use quorum_kernel::{Budget, Fault, Method, Mutant, SearchPlan};
+use quorum_common::faults::stalling;
+use quorum_kernel::{Budget, Fault, Mutant, SearchPlan};
 
 use super::{Config, FollowerReads, Store};
 
@@ -57,12 +58,14 @@ pub const VARIANTS: &[Mutant<Config>] = &[
         config.log.bugs.swaps_at_once = true;
     }),
     Mutant::new("no-heartbeats", "stable-leader", IDLE, |config| config.log.bugs.no_heartbeats = true),
-    Mutant::new("never-sends-snapshot", "requests-answered", SHORT_LOGS, |config| {
+    stalling("never-sends-snapshot", SHORT_LOGS, |config| {
         config.log.bugs.never_sends_snapshot = true;
     }),
-    Mutant::new("never-retries", "requests-answered", TIMED_REQUESTS, |config| config.never_retries = true),
+    stalling("never-retries", TWO_CLIENTS, |config| config.never_retries = true),
     Mutant::new("reuses-numbers", "linearizable", RESTARTED_CLIENT, |config| config.reuses_numbers = true),
-    Mutant::new("leaves-early", "requests-answered", TWO_VOTERS, |config| config.log.bugs.leaves_early = true),
+    stalling("leaves-early", TWO_VOTERS, |config| config.log.bugs.leaves_early = true),
+    Mutant::new("renumbers-retries", "linearizable", LOST_REPLY, |config| config.renumbers_retries = true),
+    Mutant::new("sends-ahead", "linearizable", READ_AND_WRITE, |config| config.sends_ahead = true),
 ];
 
 const fn fires(times: u8) -> Budget {
@@ -259,19 +262,27 @@ const SWAP: SearchPlan = SearchPlan {
 /// Nothing fails, and no client sends a request.
 const IDLE: SearchPlan = SearchPlan { property: Some("stable-leader"), ..SearchPlan::NEW };
 
-/// Only a sweep checks that every request gets an answer.
-const TIMED_REQUESTS: SearchPlan = SearchPlan { clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
+/// The cluster in which a sweep looks for requests that get no answer.
+const TWO_CLIENTS: SearchPlan = SearchPlan { clients: 2, ..SearchPlan::NEW };
 
 /// A follower that misses a few entries already needs a snapshot.
-const SHORT_LOGS: SearchPlan = SearchPlan { options: &[("snapshot-every", 1), ("kept-entries", 0)], ..TIMED_REQUESTS };
+const SHORT_LOGS: SearchPlan = SearchPlan { options: &[("snapshot-every", 1), ("kept-entries", 0)], ..TWO_CLIENTS };
 
 /// If only the leader has the entry that removes it, the other voter can't win an election.
-const TWO_VOTERS: SearchPlan = SearchPlan { servers: 2, ..TIMED_REQUESTS };
+const TWO_VOTERS: SearchPlan = SearchPlan { servers: 2, ..TWO_CLIENTS };
 
 /// c1 has written a value, has restarted, and has written another one.
 const RESTARTED_CLIENT: SearchPlan = SearchPlan {
     servers: 1,
     requests: &["c2 get x"],
     start: "fire n1 election; invoke c1 put x 1; settle; crash c1; restart c1; invoke c1 put x 2; settle",
+    ..SearchPlan::NEW
+};
+
+/// c1 has been asked to read a value, and then to change it.
+const READ_AND_WRITE: SearchPlan = SearchPlan {
+    servers: 1,
+    clients: 1,
+    start: "fire n1 election; invoke c1 get x; invoke c1 put x 1",
     ..SearchPlan::NEW
 };

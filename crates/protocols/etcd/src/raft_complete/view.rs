@@ -100,7 +100,7 @@ impl Inspect for RaftComplete {
             ],
         ),
         Rule::new("install", &["installs-any-snapshot", "snapshot-ends-log", "never-sends-snapshot"]),
-        Rule::new("client", &["never-retries", "reuses-numbers"]),
+        Rule::new("client", &["never-retries", "reuses-numbers", "renumbers-retries", "sends-ahead"]),
     ];
     const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 

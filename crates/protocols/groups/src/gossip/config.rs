@@ -38,7 +38,7 @@ pub struct Bugs {
 impl Config {
     pub(super) fn of(choice: &Choice) -> Result<Self, BadChoice> {
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             indirect: INDIRECT.of(&choice.options)?,
             suspicion: SUSPICION.of(&choice.options)?,
             period: PERIOD.of(&choice.options)?,

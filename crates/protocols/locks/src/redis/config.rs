@@ -129,7 +129,7 @@ impl Config {
         let renews = if settings.contains(&RENEWS) { RENEWS.of(&choice.options)? } else { 0 };
         Ok(Self {
             scheme,
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             ttl,
             margin,
             work: WORK.of(&choice.options)?,

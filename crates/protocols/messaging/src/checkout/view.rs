@@ -98,7 +98,7 @@ impl LabProtocol for Checkout {
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         let of = |setting: Setting| setting.of(&choice.options);
         Ok(Config {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             tickets: of(TICKETS)?,
             deadline: of(DEADLINE)?,
             timeout: of(TIMEOUT)?,

@@ -94,7 +94,7 @@ impl Config {
     pub fn chosen(choice: &Choice) -> Result<Self, BadChoice> {
         let of = |setting: Setting| setting.of(&choice.options);
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             partitions: of(PARTITIONS)? as u8,
             acks: [Acks::None, Acks::Leader, Acks::All][of(ACKS)? as usize],
             min_isr: (of(MIN_ISR)? as usize).min(usize::from(choice.servers) - 1),

@@ -1,8 +1,8 @@
 //! Kafka's buggy variants, and the searches for them. Each variant is today's protocol with one of its old rules, or with a
 //! tempting fix for that rule.
 
-use quorum_common::faults::{ONE_WIPE, crashes, fires, targeted};
-use quorum_kernel::{Fault, Method, Mutant, SearchPlan};
+use quorum_common::faults::{ONE_WIPE, crashes, fires, stalling, targeted};
+use quorum_kernel::{Fault, Mutant, SearchPlan};
 
 use super::Config;
 
@@ -51,9 +51,8 @@ const CONFUSED: &str = "
     deliver n4>n2 Fetch#2; deliver n2>n4 Records#1; deliver n4>n2 Fetch#3
 ";
 
-/// Only a sweep checks that every request gets an answer.
-const TIMED_REQUESTS: SearchPlan =
-    SearchPlan { servers: 4, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
+/// The cluster in which a sweep looks for requests that get no answer.
+const TWO_CLIENTS: SearchPlan = SearchPlan { servers: 4, clients: 2, ..SearchPlan::NEW };
 
 pub const MUTANTS: &[Mutant<Config>] = &[
     // Jepsen, 2013. It was the default until Kafka 0.11.
@@ -97,5 +96,5 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     targeted("confirms-retries-early", "no-lost-writes", SearchPlan { servers: 3, ..plan(UNCOPIED, 2) }, |config| {
         config.bugs.confirms_retries_early = true;
     }),
-    Mutant::new("sends-ahead", "requests-answered", TIMED_REQUESTS, |config| config.bugs.sends_ahead = true),
+    stalling("sends-ahead", TWO_CLIENTS, |config| config.bugs.sends_ahead = true),
 ];

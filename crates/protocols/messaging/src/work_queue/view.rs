@@ -73,7 +73,7 @@ impl LabProtocol for WorkQueue {
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         let of = |setting: Setting| setting.of(&choice.options);
         Ok(Config {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             is_group: of(GROUP)? == 1,
             prefetch: of(PREFETCH)? as usize,
             limit: of(LIMIT)?,

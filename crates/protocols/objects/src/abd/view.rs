@@ -53,7 +53,7 @@ impl LabProtocol for Abd {
     type Predicate = Predicate;
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
-        Ok(Config { members: Members { servers: choice.servers, clients: choice.clients }, bugs: Bugs::default() })
+        Ok(Config { members: choice.members(), bugs: Bugs::default() })
     }
 
     fn answers(client: &Option<Client>) -> Option<u32> {

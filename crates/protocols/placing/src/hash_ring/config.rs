@@ -111,7 +111,7 @@ impl Config {
         let placement = Placement::ALL[set(PLACEMENT)? as usize];
         let virtual_nodes = u16::try_from(set(VIRTUAL_NODES)?).expect("at most 256");
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             spare: u8::try_from(spare).expect("fewer than servers"),
             replicas,
             sloppy: set(SLOPPY)? == 1,

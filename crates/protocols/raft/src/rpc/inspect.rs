@@ -1,20 +1,19 @@
 //! How the lab shows the protocol and searches it, and what lessons can check.
 
-use quorum_common::client;
+use quorum_common::{client, faults::stalling};
 use quorum_kernel::{
-    BadChoice, Budget, Choice, Endurance, Fault, Inspect, LabProtocol, LastingFault, Limit, Members, Monitor, Mutant,
-    NodeId, NodeRef, ProtocolCondition, Rule, SearchPlan, Setting, Text, World,
+    BadChoice, Budget, Choice, Endurance, Fault, Inspect, LabProtocol, LastingFault, Limit, Monitor, Mutant, NodeId,
+    NodeRef, ProtocolCondition, Rule, SearchPlan, Setting, Text, World,
     inspect::{Face, Icon, Tone},
     text,
 };
-use serde::Deserialize;
 
 use super::{Buy, Config, Disk, Message, Rpc, SERVER, State};
 
 const TIMEOUT: Setting = Setting { id: "timeout", min: 10, max: 1_000, default: 100 };
 
 /// A condition that lessons can check.
-#[derive(Clone, Debug, PartialEq, Deserialize, quorum_kernel::Describe)]
+#[derive(Clone, Debug, PartialEq, serde::Deserialize, quorum_kernel::Describe)]
 #[schemars(crate = "quorum_kernel::schemars")]
 #[serde(rename_all = "kebab-case")]
 pub enum Predicate {
@@ -33,11 +32,13 @@ impl LabProtocol for Rpc {
     const SERVERS: core::ops::RangeInclusive<u8> = 1..=1;
     const ENGLISH: &'static str = concat!(include_str!("locales/en.ftl"), include_str!("locales/board.en.ftl"));
     const MUTANTS: &'static [Mutant<Config>] = &[
-        Mutant::new("forgets-calls", "at-most-once", Self::SEARCH, |config| config.remembers_calls = false),
+        Mutant::new("forgets-calls", "at-most-once", Self::SEARCH, |config| config.forgets_calls = true),
         Mutant::new("never-retries", "at-most-once", Self::SEARCH, |config| {
-            (config.remembers_calls, config.retries) = (false, false)
+            (config.forgets_calls, config.timeout_ms) = (true, None)
         }),
-        Mutant::new("forgets-in-crash", "at-most-once", Self::SEARCH, |config| config.calls_survive_crash = false),
+        Mutant::new("forgets-in-crash", "at-most-once", Self::SEARCH, |config| config.forgets_in_crash = true),
+        stalling("ignores-repeats", Self::SEARCH, |config| config.ignores_repeats = true),
+        stalling("reuses-ids", Self::SEARCH, |config| config.reuses_ids = true),
     ];
     const SETTINGS: &'static [Setting] = &[TIMEOUT];
     /// A call works through a slow network, but through no other fault that lasts.
@@ -60,13 +61,7 @@ impl LabProtocol for Rpc {
     type Predicate = Predicate;
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
-        Ok(Config {
-            members: Members { servers: choice.servers, clients: choice.clients },
-            timeout_ms: TIMEOUT.of(&choice.options)?,
-            retries: true,
-            remembers_calls: true,
-            calls_survive_crash: true,
-        })
+        Ok(Config { members: choice.members(), timeout_ms: Some(TIMEOUT.of(&choice.options)?), ..Config::default() })
     }
 
     fn answers(state: &State) -> Option<u32> {
@@ -77,9 +72,9 @@ impl LabProtocol for Rpc {
 impl Inspect for Rpc {
     const TEXTS: &'static str = "rpc";
     const RULES: &'static [Rule] = &[
-        Rule::new("call", &[]),
+        Rule::new("call", &["reuses-ids"]),
         Rule::new("retry", &["never-retries"]),
-        Rule::new("answer", &["forgets-calls", "forgets-in-crash"]),
+        Rule::new("answer", &["forgets-calls", "forgets-in-crash", "ignores-repeats"]),
     ];
 
     fn face(_: &Config, id: NodeId, state: &State, disk: &Disk) -> Face {
@@ -95,7 +90,7 @@ impl Inspect for Rpc {
 
     fn tag(config: &Config, message: &Message) -> Option<String> {
         let Message::Call { id } = message else { return None };
-        config.remembers_calls.then(|| format!("#{id}"))
+        (!config.forgets_calls).then(|| format!("#{id}"))
     }
 
     const FACTS: &'static [(&'static str, &'static str)] = &[

@@ -22,15 +22,16 @@ const SERVER: NodeId = NodeId::server(1);
 pub enum Rpc {}
 
 /// A cluster's configuration.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Config {
     members: Members,
-    /// How long a client waits for a reply.
-    timeout_ms: u32,
-    /// Whether a client repeats its call. Buggy variants turn this and the next two off.
-    retries: bool,
-    remembers_calls: bool,
-    calls_survive_crash: bool,
+    /// How long a client waits for a reply. Without a timeout, it never repeats its call.
+    timeout_ms: Option<u32>,
+    /// Buggy variants turn this and the following ones on.
+    forgets_calls: bool,
+    ignores_repeats: bool,
+    forgets_in_crash: bool,
+    reuses_ids: bool,
 }
 
 /// A message between a client and the server.
@@ -94,8 +95,8 @@ pub enum Write {
     /// The server sells a ticket to this client, for the call with this ID. The ticket and the reply are written
     /// together, so a crash can't separate them.
     Sell(NodeId, u32),
-    /// A buggy server loses its replies when it restarts, as if they had only been in its memory.
-    ForgetReplies,
+    /// A buggy node loses its replies or its last ID when it restarts, as if they had only been in its memory.
+    Forget,
 }
 
 impl Protocol for Rpc {
@@ -116,7 +117,7 @@ impl Protocol for Rpc {
     fn write(disk: &mut Disk, write: &Write) {
         match *write {
             Write::NextId => disk.last_id += 1,
-            Write::ForgetReplies => disk.replies.clear(),
+            Write::Forget => (disk.last_id, disk.replies) = (0, BTreeMap::new()),
             Write::Sell(client, id) => {
                 disk.sold += 1;
                 disk.replies.insert(client, Reply { id, ticket: disk.sold });
@@ -124,10 +125,10 @@ impl Protocol for Rpc {
         }
     }
 
-    fn boot(config: &Config, _: NodeId, fx: &mut Effects<'_, Self>) -> State {
-        if !config.calls_survive_crash && !fx.disk().replies.is_empty() {
-            fx.rule("answer");
-            fx.force(Write::ForgetReplies);
+    fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
+        if (config.forgets_in_crash && !fx.disk().replies.is_empty()) || (config.reuses_ids && fx.disk().last_id > 0) {
+            fx.rule(if id == SERVER { "answer" } else { "call" });
+            fx.force(Write::Forget);
         }
         State::default()
     }
@@ -145,9 +146,11 @@ impl Protocol for Rpc {
             Input::Message { from: client, message: Message::Call { id } } => {
                 fx.rule("answer");
                 let is_new = fx.disk().replies.get(&client).is_none_or(|last| id > last.id);
-                if is_new || !config.remembers_calls {
+                if is_new || config.forgets_calls {
                     fx.force(Write::Sell(client, id));
                     fx.note(text!("rpc-sells", client, ticket = fx.disk().sold));
+                } else if config.ignores_repeats {
+                    return;
                 } else {
                     fx.note(text!("rpc-repeats-reply", client));
                 }
@@ -180,7 +183,7 @@ impl Protocol for Rpc {
 /// Sends a client's current call, for the first time or again, and waits for the reply.
 fn call(config: &Config, fx: &mut Effects<'_, Rpc>) {
     fx.send(SERVER, Message::Call { id: fx.disk().last_id });
-    if config.retries {
-        fx.set_timer(Retry, config.timeout_ms..=config.timeout_ms);
+    if let Some(ms) = config.timeout_ms {
+        fx.set_timer(Retry, ms..=ms);
     }
 }

@@ -66,7 +66,7 @@ impl Config {
             _ => Replication::Chain,
         };
         let has_service = VIEW_SERVICE.of(&choice.options)? == 1;
-        let members = Members { servers: choice.servers, clients: choice.clients };
+        let members = choice.members();
         Ok(Self { members, replication, has_service, bugs: Bugs::default() })
     }
 

@@ -61,7 +61,7 @@ impl Config {
         let is_on = |setting: Setting| setting.of(&choice.options).map(|value| value == 1);
         let n = at_most(N, choice.servers)?;
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             n,
             r: at_most(R, n)?,
             w: at_most(W, n)?,

@@ -85,7 +85,7 @@ impl LabProtocol for Sharding {
         let layout = Layout::new(choice.servers, if matches!(choice.servers, 4 | 10) { 4 } else { 3 });
         let placement = [Placement::Ranges, Placement::Hashes][HASHES.of(&choice.options)? as usize];
         Ok(Config {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             first_map: Map::new(placement, &Vec::from_iter(layout.groups().skip(1))),
             layout,
             cleanup_ms: CLEANUP.of(&choice.options)?,

@@ -104,7 +104,7 @@ impl LabProtocol for Spanner {
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         Ok(Config {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             layout: Layout::new(choice.servers, 2),
             uncertainty: UNCERTAINTY.of(&choice.options)?,
             skew: SKEW.of(&choice.options)?,

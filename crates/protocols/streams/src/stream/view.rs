@@ -66,7 +66,7 @@ impl LabProtocol for Stream {
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         Ok(Config {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             interval: INTERVAL.of(&choice.options)?,
             aligns: true,
             uses_transactions: true,

@@ -56,7 +56,7 @@ impl Config {
     pub fn chosen(choice: &Choice) -> Result<Self, BadChoice> {
         let of = |setting: Setting| setting.of(&choice.options);
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             users: users::Config::chosen(choice, LOAD)?,
             target: of(TARGET)?,
             minimum: of(MINIMUM)?.min(u32::from(choice.servers) - 1),

@@ -86,7 +86,7 @@ impl Config {
         let mut weights = vec![1; usize::from(choice.servers - 1)];
         weights[0] = of(WEIGHT)?;
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             users: users::Config::chosen(choice, LOAD)?,
             policy: Policy::ALL[of(POLICY)? as usize],
             weights,

@@ -60,7 +60,7 @@ impl Config {
         // The coordinator already tries both copies.
         users.dials.retries = 0;
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             users,
             work: of(WORK)?,
             slow_percent: of(SLOW_PERCENT)?,

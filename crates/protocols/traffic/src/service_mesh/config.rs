@@ -54,7 +54,7 @@ impl Config {
         let mut users = users::Config::chosen(choice, LOAD)?;
         users.dials.timeout = of(TIMEOUT)?;
         Ok(Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             users,
             fan_out: of(FAN_OUT)? as u8,
             work: of(WORK)?,

@@ -50,6 +50,8 @@ pub struct Bugs {
     pub delays_events: bool,
     /// A client that loses its connection retries the same server, instead of the next one.
     pub keeps_server: bool,
+    /// A client never notices that its server has stopped answering.
+    pub ignores_silence: bool,
     /// A queue's numbers start again whenever it's empty, as if it had been deleted. They still serve as fencing tokens.
     pub restarts_numbers: bool,
 }
@@ -58,7 +60,7 @@ impl Config {
     /// The correct cluster for the chosen size and settings.
     pub fn correct(choice: &Choice) -> Result<Self, BadChoice> {
         let mut config = Self {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             zab: zab::Config::new(counter::Config::chosen(choice)?.others(), choice.clients),
             counter: counter::Config::chosen(choice)?,
             ttl: TTL.of(&choice.options)?,

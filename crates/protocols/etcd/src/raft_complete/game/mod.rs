@@ -84,7 +84,7 @@ impl Playable for RaftComplete {
         ("change", &["changes-before-commit", "overlapping-changes", "waits-for-old-entries"]),
         ("joint", &["swaps-at-once"]),
         ("heartbeat", &["no-heartbeats"]),
-        ("retry", &["never-retries", "reuses-numbers"]),
+        ("retry", &["never-retries", "reuses-numbers", "renumbers-retries", "sends-ahead"]),
         ("late-change", &["repeats-changes"]),
         ("leave", &["leaves-early"]),
     ];

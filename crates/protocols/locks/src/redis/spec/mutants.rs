@@ -1,5 +1,6 @@
 //! Buggy variants. Each one drops a single rule.
 
+use quorum_common::faults::stalling;
 use quorum_kernel::Mutant;
 
 use super::searches;
@@ -25,10 +26,9 @@ const TRUSTS_OLD_ANSWERS: Mutant<Config> =
     Mutant::new("trusts-old-answers", "one-holder", searches::IGNORES_ELAPSED, |config| {
         config.bugs.trusts_old_answers = true;
     });
-const WAITS_FOREVER: Mutant<Config> =
-    Mutant::new("waits-forever", "requests-answered", searches::TIMED_REQUESTS, |config| {
-        config.bugs.waits_forever = true;
-    });
+const WAITS_FOREVER: Mutant<Config> = stalling("waits-forever", searches::TWO_CLIENTS, |config| {
+    config.bugs.waits_forever = true;
+});
 
 /// The variants of the lock on one Redis server.
 pub const SINGLE: &[Mutant<Config>] = &[

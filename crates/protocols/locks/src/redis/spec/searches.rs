@@ -1,6 +1,6 @@
 //! Searches worth running. Where a property depends on time, the search bounds time, and locks only last a few ticks.
 
-use quorum_kernel::{Bounds, Budget, Fault, Method, SearchPlan, Timing, UNLIMITED};
+use quorum_kernel::{Bounds, Budget, Fault, SearchPlan, Timing, UNLIMITED};
 
 /// Two clients that each want the lock once.
 const TWO: &[&str] = &["c1 increment", "c2 increment"];
@@ -145,6 +145,5 @@ pub const RENEWAL_WITHOUT_KEY: SearchPlan =
 pub const DUPLICATE_YES: SearchPlan =
     SearchPlan { servers: 4, budget: Budget::NONE.with(Fault::Duplicate, 1), ..CHECK_THEN_SET };
 
-/// Only a sweep checks that every request gets an answer.
-pub const TIMED_REQUESTS: SearchPlan =
-    SearchPlan { servers: 2, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
+/// The cluster in which a sweep looks for requests that get no answer.
+pub const TWO_CLIENTS: SearchPlan = SearchPlan { servers: 2, clients: 2, ..SearchPlan::NEW };

@@ -45,7 +45,7 @@ impl LabProtocol for Orchestrator {
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         let mut config = Config {
-            members: Members { servers: choice.servers, clients: choice.clients },
+            members: choice.members(),
             raft: store_config(choice.servers),
             eviction_ms: EVICTION.of(&choice.options)?,
             first_list_reads_store: true,

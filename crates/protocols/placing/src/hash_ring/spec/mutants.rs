@@ -1,5 +1,6 @@
 //! Buggy variants. Each one drops or replaces a single rule.
 
+use quorum_common::faults::stalling;
 use quorum_kernel::Mutant;
 
 use super::searches::{self, JOIN};
@@ -88,7 +89,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("never-asks-for-copies", "changes-end", searches::LOSS_IN_JOIN, |config| {
         config.bugs.never_asks_for_copies = true;
     }),
-    Mutant::new("never-retries", "requests-answered", searches::TIMED_REQUESTS, |config| {
+    stalling("never-retries", searches::TWO_CLIENTS, |config| {
         config.bugs.never_retries = true;
     }),
     Mutant::new("reuses-versions", "unique-versions", searches::WRITER_RESTARTS, |config| {

@@ -137,9 +137,8 @@ pub(super) const LOSS_IN_JOIN: SearchPlan = SearchPlan {
     ..JOIN
 };
 
-/// Only a sweep checks that every request gets an answer.
-pub(super) const TIMED_REQUESTS: SearchPlan =
-    SearchPlan { servers: 6, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
+/// The cluster in which a sweep looks for requests that get no answer.
+pub(super) const TWO_CLIENTS: SearchPlan = SearchPlan { servers: 6, clients: 2, ..SearchPlan::NEW };
 
 /// c1 crashes when its write has only reached n2. After its restart, it writes another value.
 pub(super) const WRITER_RESTARTS: SearchPlan = SearchPlan {

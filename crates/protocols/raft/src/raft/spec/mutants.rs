@@ -1,11 +1,12 @@
 //! Buggy variants of Raft. Each one drops a single rule.
 
+use quorum_common::faults::stalling;
 use quorum_kernel::Mutant;
 
 use super::searches::{
     DRIFTING_CLOCKS, EARLY_ANSWER, FIGURE_8, FIRES_AND_CRASH, LATE_ANSWER, LATE_HEARTBEAT, LEFTOVER_ENTRY, LOST_ENTRY,
     NEW_LEADER, OLD_CONFIRMATION, OLD_VOTE, REPEATED_VOTE, REPLACED_LEADER, SECOND_ELECTION, SPLIT_VOTE,
-    TIMED_ELECTIONS, TIMED_REQUESTS, TWO_WRITERS, UNANSWERED_HEARTBEAT,
+    TIMED_ELECTIONS, TWO_CLIENTS, TWO_WRITERS, UNANSWERED_HEARTBEAT,
 };
 use crate::raft::{Config, Reads, config::Placement};
 
@@ -95,5 +96,5 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         let timeout = *config.election.start();
         config.election = timeout..=timeout;
     }),
-    Mutant::new("never-resends", "requests-answered", TIMED_REQUESTS, |config| config.bugs.never_resends = true),
+    stalling("never-resends", TWO_CLIENTS, |config| config.bugs.never_resends = true),
 ];

@@ -161,5 +161,5 @@ pub const DRIFTING_CLOCKS: SearchPlan = SearchPlan {
 /// Votes only split again and again if messages take time, which they don't in the fair schedule of a search for states.
 pub const TIMED_ELECTIONS: SearchPlan = SearchPlan { method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
 
-/// Only a sweep checks that every request gets an answer.
-pub const TIMED_REQUESTS: SearchPlan = SearchPlan { clients: 2, ..TIMED_ELECTIONS };
+/// The cluster in which a sweep looks for requests that get no answer.
+pub const TWO_CLIENTS: SearchPlan = SearchPlan { clients: 2, ..TIMED_ELECTIONS };

@@ -23,8 +23,12 @@ const PRICE: i64 = 30;
 
 impl Playable for Rpc {
     const LETTERS: &'static [&'static str] = &["order", "ticket"];
-    const NEEDED_RULES: NeededRules =
-        &[("retry", &["forgets-calls", "never-retries"]), ("save", &["forgets-in-crash"])];
+    const NEEDED_RULES: NeededRules = &[
+        ("retry", &["forgets-calls", "never-retries"]),
+        ("save", &["forgets-in-crash"]),
+        ("repeat", &["ignores-repeats"]),
+        ("number", &["reuses-ids"]),
+    ];
 
     fn letter(message: &Message) -> &'static str {
         match message {
@@ -61,7 +65,7 @@ impl Playable for Rpc {
 
     fn wording(world: &World<Self>, _: NodeId, message: &Message) -> Wording {
         let (words, formal, thing) = match *message {
-            Message::Call { id } if world.config().remembers_calls => {
+            Message::Call { id } if !world.config().forgets_calls => {
                 (text!("rpc-board-order", id), format!("Call({id})"), ORDER)
             }
             Message::Call { .. } => (text!("rpc-letter-call-otherwise"), "Call".to_owned(), ORDER),
@@ -74,23 +78,24 @@ impl Playable for Rpc {
         let people: Vec<_> = world.members().client_ids().map(|node| customer(world, past, node)).collect();
         let is_hurt = |node: NodeId| people.iter().any(|person| person.node == node && person.mood == Mood::Hurt);
         let mut exhibits = vec![sales(past, is_hurt)];
-        exhibits.extend(world.config().remembers_calls.then(|| remembered(world, past)));
+        exhibits.extend((!world.config().forgets_calls).then(|| remembered(world, past)));
         let alarm = world.members().client_ids().any(is_hurt).then(|| text!("rpc-board-alarm"));
         Table { people, rows: Vec::new(), columns: vec![Column { exhibits, ..Column::of(SERVER) }], ring: None, alarm }
     }
 
     fn remarks(Event { after, happened, .. }: &Event<'_, Self>) -> Vec<Remark> {
-        let has_numbers = after.config().remembers_calls;
+        let has_numbers = !after.config().forgets_calls;
         let has_sold = sold(happened).next().is_some();
         let remark = |event: &TraceEvent<Self>| {
             Some(match *event {
                 TraceEvent::Delivered { message: Message::Call { id }, .. } => match (has_sold, has_numbers) {
                     (true, false) => Remark::says(SERVER, "answer", text!("rpc-board-says-sold", price = PRICE)),
                     (true, true) => Remark::says(SERVER, "answer", text!("rpc-board-says-new", id, price = PRICE)),
+                    (false, _) if after.config().ignores_repeats => return None,
                     (false, _) => Remark::refuses(SERVER, "retry", text!("rpc-board-says-known", id)),
                 },
                 TraceEvent::Fired { node, .. } => Remark::says(node, "retry", text!("rpc-board-says-again")),
-                TraceEvent::Wrote { write: Write::ForgetReplies, .. } => {
+                TraceEvent::Wrote { node: SERVER, write: Write::Forget, .. } => {
                     Remark::says(SERVER, "save", text!("rpc-board-says-forgotten"))
                 }
                 _ => return None,
@@ -139,7 +144,7 @@ fn sales(past: &[TraceEvent<Rpc>], is_hurt: impl Fn(NodeId) -> bool) -> Exhibit 
 }
 
 fn remembered(world: &World<Rpc>, past: &[TraceEvent<Rpc>]) -> Exhibit {
-    let (shop, is_on_disk) = (world.node(SERVER), world.config().calls_survive_crash);
+    let (shop, is_on_disk) = (world.node(SERVER), !world.config().forgets_in_crash);
     let order =
         |(client, id): (NodeId, u32)| Item { words: text!("rpc-board-order", id), ..Item::of(client, "number") };
     // The variant only deletes its replies when it restarts.

@@ -1,5 +1,6 @@
 //! Buggy variants. Each one drops a single rule, or recovers like an early draft (`drafts.rs`).
 
+use quorum_common::faults::stalling;
 use quorum_kernel::Mutant;
 
 use super::searches;
@@ -72,7 +73,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("winner-waits-forever", "active-leader", searches::TWO_WINNERS, |config| {
         config.bugs.winner_waits_forever = true;
     }),
-    Mutant::new("follower-waits-forever", "requests-answered", searches::TIMED_REQUESTS, |config| {
+    stalling("follower-waits-forever", searches::TWO_CLIENTS, |config| {
         config.bugs.follower_waits_forever = true;
     }),
 ];

@@ -235,6 +235,5 @@ pub const TWO_WINNERS: SearchPlan = SearchPlan {
     ..SearchPlan::NEW
 };
 
-/// An election's winner can restart before it leads. Only a sweep checks that every request still gets an answer.
-pub const TIMED_REQUESTS: SearchPlan =
-    SearchPlan { clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
+/// The cluster in which a sweep looks for requests that get no answer.
+pub const TWO_CLIENTS: SearchPlan = SearchPlan { clients: 2, ..SearchPlan::NEW };

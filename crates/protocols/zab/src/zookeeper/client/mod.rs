@@ -132,6 +132,7 @@ impl Handler<'_, '_, ZooKeeper, Client> {
             }
             Input::Message { message: Message::Counter(message), .. } => self.hear_counter(message),
             Input::Message { from, message } if Some(from) == server => self.hear_server(message),
+            Input::Disconnected(_) | Input::Timer(Timer::Silence) if self.config.bugs.ignores_silence => {}
             Input::Disconnected(peer) if Some(peer) == server => self.lose_connection(),
             // These are about an earlier connection.
             Input::Message { .. } | Input::Disconnected(_) => {}

@@ -25,7 +25,7 @@ impl Playable for ZooKeeper {
         ("fence", &["fences-only-writes"]),
         ("moved", &["accepts-old-connection"]),
         ("events", &["delays-events"]),
-        ("ping", &["keeps-server"]),
+        ("ping", &["keeps-server", "ignores-silence"]),
         ("token", &["restarts-numbers"]),
     ];
     const PERSON_TIMES_OUT: &'static str = "zookeeper-board-did-go-on";

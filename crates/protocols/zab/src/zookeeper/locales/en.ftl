@@ -15,6 +15,7 @@ zookeeper-mutant-looks-without-sync = after a lost connection, a client looks fo
 zookeeper-mutant-accepts-old-connection = the leader accepts a create from a client’s earlier connection, after the client has looked for its znode
 zookeeper-mutant-delays-events = a server only sends events when it answers a heartbeat, so a client can read a change before its watch fires
 zookeeper-mutant-keeps-server = a client always reconnects to the same server, so it’s stuck while that one is down, although the others still work
+zookeeper-mutant-ignores-silence = a client never notices that its server has stopped answering, so it waits forever
 zookeeper-mutant-restarts-numbers = the token is the znode’s number instead of its czxid, although an empty queue is deleted and its numbers start again
 zookeeper-limit-counter = The counter that the lock protects is stored on a single server.
 zookeeper-limit-disk = A server with a new disk has forgotten its epoch and its history.

@@ -15,6 +15,7 @@ zookeeper-mutant-looks-without-sync = 连接断开后，客户端不先 sync 就
 zookeeper-mutant-accepts-old-connection = 客户端已经查找过自己的节点，领导者却仍然接受它从旧连接发来的 create
 zookeeper-mutant-delays-events = 服务器等到回复心跳时才发送事件，于是客户端可能在监听触发之前就读到变更
 zookeeper-mutant-keeps-server = 客户端总是重连同一台服务器，于是只要那台宕机，即使其他服务器都正常，它也会一直卡住
+zookeeper-mutant-ignores-silence = 客户端始终察觉不到自己的服务器已经不再回答，于是永远等下去
 zookeeper-mutant-restarts-numbers = 令牌用的是节点的序号而不是 czxid，可是空队列会被删除，序号也会从头开始
 zookeeper-limit-counter = 锁所保护的计数器只存放在一台服务器上。
 zookeeper-limit-disk = 换了新磁盘的服务器会忘记自己的纪元和历史。

@@ -1,6 +1,7 @@
 //! The buggy variants, and the searches that find them.
 
-use quorum_kernel::{Budget, Fault, Method, Mutant, SearchPlan};
+use quorum_common::faults::stalling;
+use quorum_kernel::{Budget, Fault, Mutant, SearchPlan};
 
 use crate::zookeeper::{Config, cases::Recovery};
 
@@ -97,9 +98,8 @@ const DELAYS_EVENTS: SearchPlan = SearchPlan {
     ..ONE_SERVER
 };
 
-/// Only a sweep has faults that last, such as a server that stays down.
-const TIMED_REQUESTS: SearchPlan =
-    SearchPlan { servers: 4, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
+/// The cluster in which a sweep looks for requests that get no answer.
+const TWO_CLIENTS: SearchPlan = SearchPlan { servers: 4, clients: 2, ..SearchPlan::NEW };
 
 /// c1's session expires while it holds the lock, which empties the queue. Then c2 asks for the lock.
 const RESTARTS_NUMBERS: SearchPlan = SearchPlan {
@@ -128,6 +128,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         config.bugs.accepts_old_connection = true
     }),
     Mutant::new("delays-events", "events-first", DELAYS_EVENTS, |config| config.bugs.delays_events = true),
-    Mutant::new("keeps-server", "requests-answered", TIMED_REQUESTS, |config| config.bugs.keeps_server = true),
+    stalling("keeps-server", TWO_CLIENTS, |config| config.bugs.keeps_server = true),
     Mutant::new("restarts-numbers", "unique-tokens", RESTARTS_NUMBERS, |config| config.bugs.restarts_numbers = true),
+    stalling("ignores-silence", TWO_CLIENTS, |config| config.bugs.ignores_silence = true),
 ];

@@ -69,7 +69,7 @@ impl Inspect for ZooKeeper {
         Rule::new("sync", &[]),
         Rule::new("session", &[]),
         Rule::new("client", &[]),
-        Rule::new("reconnect", &["keeps-server"]),
+        Rule::new("reconnect", &["keeps-server", "ignores-silence"]),
         Rule::new("lock", &["sorts-whole-name", "trusts-event"]),
         Rule::new("look", &["retries-create", "checks-only-last"]),
         Rule::new("fence", &["fences-only-writes", "restarts-numbers"]),
