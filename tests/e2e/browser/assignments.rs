@@ -173,6 +173,10 @@ fn a_labs_published_solution_earns_nothing_and_each_assignment_has_its_own_table
     page.go("lessons/lab-lock/");
     page.see(".workshop .editor");
     page.use_menu("teach");
+    page.read("dialog", "the grades will only say what’s done");
+    page.see_no("[name=partial-credit]");
+    page.click("[name=count-all]");
+    page.see("[name=partial-credit]");
     page.follow(&assign(page, &folder).1);
     begin(page);
     labs::paste(page, &page.site_file("lessons/repair-lock/tickets.js"));

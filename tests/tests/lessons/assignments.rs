@@ -117,6 +117,50 @@ fn a_set_gets_positions_that_no_public_page_has_and_that_the_check_proves() {
 }
 
 #[test]
+fn no_attack_from_a_public_answer_key_wins_an_assigned_position() {
+    let (set, mut attacks) = ("problems-replicated-log", Vec::new());
+    for public in [set, "invent-raft"].map(lesson) {
+        let game = public.game().expect("a game");
+        let winnable = super::games::levels(&game).filter(|(_, level)| level.par.is_some());
+        attacks.extend(winnable.map(|(index, _)| win(&public, &game, index)));
+    }
+    let trade = |label: &String| label.replace("n2", "n?").replace("n3", "n2").replace("n?", "n3");
+    attacks.extend(Vec::from_iter(attacks.iter().map(|moves| moves.iter().map(trade).collect())));
+    let copied_wins = |lesson: &Lesson| {
+        let (mut game, mut wins) = (lesson.game().expect("a game"), 0);
+        for index in lesson.own_positions() {
+            for level in positions(lesson.steps[index].level().expect("a level")) {
+                game.steps[index] = quorum_game::format::BoardStep::Level(Box::new(level));
+                let arena = game.arena(board(lesson), index).expect("a level");
+                wins += usize::from(attacks.iter().any(|moves| arena.repeat(moves).is_won));
+            }
+        }
+        wins
+    };
+    let key = parse(&assign(&order(set)));
+    assert!(key.points() >= 3 && copied_wins(&lesson(set)) > 10);
+    assert_eq!(copied_wins(&key), 0);
+}
+
+#[test]
+fn a_lab_whose_solution_is_public_only_counts_as_done() {
+    let solution = file("lab-lock/solution.js");
+    // It has the solution's design in other words, so it's no copy.
+    let rewritten = solution.replace(") {\n", ") { void 0;\n").replace("op.kind", "`${op.kind}`");
+    let limited = rewritten.replace("queue.push(client)", "queue.length < 20 && queue.push(client)");
+    for (counts_all, expected) in [(false, StepGrade::Done), (true, StepGrade::Solved)] {
+        let key = assign(&Order { counts_all, gives_partial_credit: true, ..order("lab-lock") });
+        let grade = |code: &String| {
+            let mut hand_in = HandIn { student: "s1".to_owned(), ..HandIn::new(&parse(&key).id) };
+            hand_in.add_code("lock", code.clone());
+            quorum_javascript::grade(&key, &hand_in.write()).expect("a grade").steps.swap_remove(0)
+        };
+        assert_eq!((parse(&key).points(), grade(&rewritten)), (usize::from(counts_all), expected));
+        assert_eq!(grade(&limited).hundredths() > 0, counts_all);
+    }
+}
+
+#[test]
 fn neither_the_reasons_nor_the_order_says_whether_a_position_can_be_won() {
     let mut places = BTreeSet::new();
     for step in parse(&SET_KEY).steps {

@@ -44,7 +44,7 @@ fn only_the_key_grades_and_the_draft_can_change() {
 #[test]
 fn a_published_solution_earns_nothing_and_gradescope_checks_the_id() {
     let folder = Folder::empty();
-    let (id, _) = assign(&folder, &format!("{ROOT}/lessons/lab-lock"));
+    let (id, _) = assign(&folder, &format!("{ROOT}/lessons/lab-lock --count-all"));
     folder.write("starter.js", crate::ours("lessons/lab-lock/starter.js"));
     folder.run(&format!("node test starter.js --lesson {id}-for-students.json"), 1);
     let users = json!({ "users": [{ "name": "Ada", "email": "ada@example.edu", "sid": 17 }] });

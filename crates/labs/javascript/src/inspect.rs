@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use quorum_common::client::face as client_face;
 use quorum_kernel::{
-    BadChoice, Choice, Contract, Inspect, LabProtocol, Members, NodeId, Program, SearchPlan, Text, World,
+    BadChoice, Choice, Contract, Inspect, LabProtocol, NodeId, Program, SearchPlan, Text, World,
     inspect::{self, Arrangement, Face, Field, FieldValue, Icon, Slot, TimerPurpose, Tone},
     operation::{KeyValueAnswer, KeyValueCall, KeyValueVerb, Meaning},
     text,
@@ -44,7 +44,7 @@ impl LabProtocol for JavaScript {
         if let Some(servers) = required_servers(contract).filter(|servers| *servers != choice.servers) {
             return Err(BadChoice::Servers { min: servers, max: servers });
         }
-        Ok(Config { members: Members { servers: choice.servers, clients: choice.clients }, contract, code })
+        Ok(Config { members: choice.members(), contract, code })
     }
 
     /// Once a value is chosen or a job is done, not much can go wrong, and a shop's orders are short. Everything else needs

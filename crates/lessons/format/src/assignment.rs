@@ -80,6 +80,14 @@ impl Making<'_> {
         &mut self.json["steps"][index][self.lesson.steps[index].kind()]
     }
 
+    /// The games whose answer keys anybody can print, if they're about this lesson's generated positions.
+    pub fn public_games(&self) -> Vec<quorum_game::Game> {
+        let Order { json, is_public, companion, .. } = self.order;
+        let sources = companion.iter().map(|bundle| &bundle.json).chain([json]);
+        let lessons = sources.filter(|_| *is_public && self.lesson.has_practice());
+        lessons.filter_map(|json| Lesson::parse(json).ok()?.game()).collect()
+    }
+
     /// Notes that a step's positions are new.
     pub fn mark_generated(&mut self, index: usize) {
         self.generated.push(self.lesson.steps[index].id().to_owned());
@@ -87,9 +95,10 @@ impl Making<'_> {
 }
 
 /// The ID of another lesson that an assignment from one of the site's needs: a game's problem set, which has generators,
-/// or a lab's repair tasks, whose servers solve the lab too.
+/// such a set's game, whose attacks can win in the set too, or a lab's repair tasks, whose servers solve the lab too.
 pub fn companion(lesson: &Lesson) -> Option<String> {
-    lesson.practice.clone().or_else(|| Some(format!("repair-{}", lesson.id.strip_prefix("lab-")?)))
+    let game = || lesson.requires.first().filter(|_| lesson.has_practice()).cloned();
+    lesson.practice.clone().or_else(game).or_else(|| Some(format!("repair-{}", lesson.id.strip_prefix("lab-")?)))
 }
 
 /// The fields of each step of this kind.

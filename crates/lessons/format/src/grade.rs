@@ -91,11 +91,14 @@ impl StepGrade {
 }
 
 impl Grade {
-    /// Counts each solved step that earns no point as done.
+    /// Counts each solved step that earns no point as done, and gives it no share of a point.
     pub fn keep_points_of(&mut self, lesson: &Lesson) {
         for (index, result) in self.steps.iter_mut().enumerate().take(lesson.steps.len()) {
-            if *result == StepGrade::Solved && !lesson.earns_point(index) {
-                *result = StepGrade::Done;
+            match result {
+                _ if lesson.earns_point(index) => {}
+                StepGrade::Solved => *result = StepGrade::Done,
+                StepGrade::PartlySolved { why, .. } => *result = StepGrade::NotSolved(why.clone()),
+                _ => {}
             }
         }
     }

@@ -11,6 +11,7 @@ use crate::{
     any_protocol::AnyProtocol,
     check::{BeginSearch, check_variation},
     homework::{self, Wanted},
+    published::Published,
     swaps::{essence, swapped},
 };
 
@@ -32,16 +33,19 @@ const TASK_FIELDS: [&str; 8] = ["cluster", "start", "controls", "moves", "proper
 /// If the lesson can't be played, or if the assignment is too large.
 pub fn assign(protocol: &AnyProtocol, begin_search: BeginSearch, mut making: Making<'_>) -> Result<String, Text> {
     let (lesson, seed) = (making.lesson.clone(), making.order.seed);
-    let game = lesson.game();
-    for (index, step) in lesson.steps.iter().enumerate().filter(|(_, step)| step.is_graded()) {
-        if let Some(game) = &game {
-            let board = protocol.board().map_err(LessonFault::into_problem)?;
-            let positions = positions(game, board, index, seed);
+    let graded = lesson.steps.iter().enumerate().filter(|(_, step)| step.is_graded());
+    if let Some(game) = lesson.game() {
+        let board = protocol.board().map_err(LessonFault::into_problem)?;
+        let published = Published::in_keys_of(&making.public_games(), board);
+        for (index, _) in graded {
+            let positions = positions(&game, board, index, seed, &published);
             if positions.len() >= POSITIONS_MIN {
                 homework::set_positions(making.step(index), &positions);
                 making.mark_generated(index);
             }
-        } else if step.has_variations() && making.order.is_public {
+        }
+    } else if making.order.is_public {
+        for (index, _) in graded.filter(|(_, step)| step.has_variations()) {
             let tasks = swapped_tasks(protocol, begin_search, &lesson, index, making.step(index), seed);
             if tasks.len() >= POSITIONS_MIN {
                 // The public solutions still work with other names, so these tasks don't count as generated.
@@ -53,9 +57,9 @@ pub fn assign(protocol: &AnyProtocol, begin_search: BeginSearch, mut making: Mak
 }
 
 /// A quick search is enough for most levels, and the others get a larger one.
-fn positions(game: &Game, board: AnyBoard, index: usize, seed: u64) -> Vec<LevelVariation> {
+fn positions(game: &Game, board: AnyBoard, index: usize, seed: u64, published: &Published) -> Vec<LevelVariation> {
     let (count, tries, states_max, random_games) = (POSITIONS, TRIES, STATES_MAX, RANDOM_GAMES);
-    let wanted = Wanted { count, tries, states_max, random_games, seed, are_new: true };
+    let wanted = Wanted { count, tries, states_max, random_games, seed, are_new: true, published };
     let found = homework::positions(game, board, index, wanted);
     if found.len() >= POSITIONS / 2 {
         return found;

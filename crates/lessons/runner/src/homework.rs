@@ -10,6 +10,8 @@ use quorum_game::{
 };
 use quorum_kernel::{CompactSort, digest};
 
+use crate::published::Published;
+
 /// How many moves a win can take.
 const PARS: RangeInclusive<usize> = 4..=MOVES_MAX;
 /// The most random moves with the level's own verbs that lead on from a known position.
@@ -19,7 +21,7 @@ const REASONS_EVERY: u64 = 10;
 
 /// Which positions to look for.
 #[derive(Clone, Copy, Debug)]
-pub struct Wanted {
+pub struct Wanted<'a> {
     /// How many at most.
     pub count: usize,
     /// How many starts are drawn.
@@ -32,11 +34,13 @@ pub struct Wanted {
     pub seed: u64,
     /// Whether they have to differ from the level's own position and its variations.
     pub are_new: bool,
+    /// The attacks that must not win them.
+    pub published: &'a Published,
 }
 
 /// Different positions from the generator of the level with this index, in an order that says nothing about them. A quarter
 /// can't be won, if that many are found and the level has no repair.
-pub fn positions(game: &Game, board: AnyBoard, index: usize, wanted: Wanted) -> Vec<LevelVariation> {
+pub fn positions(game: &Game, board: AnyBoard, index: usize, wanted: Wanted<'_>) -> Vec<LevelVariation> {
     let Some(level @ Level { generator: Some(generator), .. }) = game.steps[index].level() else { return Vec::new() };
     let positions = Positions::new(game, board, index).searching(wanted.states_max);
     let mut search = Search { level, generator, positions, wanted, seen: Vec::new() };
@@ -64,7 +68,7 @@ struct Search<'a> {
     level: &'a Level,
     generator: &'a Generator,
     positions: Positions<'a>,
-    wanted: Wanted,
+    wanted: Wanted<'a>,
     /// The rules and the look of each position that was tried.
     seen: Vec<(Vec<String>, Frame)>,
 }
@@ -133,15 +137,19 @@ impl Search<'_> {
         (winnable, impossible)
     }
 
-    /// Whether random play wins 2% of its games, or pressing the buttons in order wins.
+    /// Whether random play wins 2% of its games, or if pressing the buttons in order or copying an attack wins.
     fn is_guessable(&self, Drawn { arena, .. }: &Drawn) -> bool {
-        is_won_in_order(&**arena) || 50 * arena.random_wins(self.wanted.random_games) >= self.wanted.random_games
+        is_won_in_order(&**arena)
+            || 50 * arena.random_wins(self.wanted.random_games) >= self.wanted.random_games
+            || self.wanted.published.wins(&**arena)
     }
 
     /// Positions that can't be won, and others with the same reasons, so that those don't tell the two kinds apart. If most
     /// of the others can't offer those reasons, all positions can be won.
     fn with_reasons(&mut self) -> Vec<LevelVariation> {
         let (winnable, mut impossible) = self.generate(self.wanted.count / IMPOSSIBLE_EVERY as usize);
+        // Otherwise, guessing a reason would pay in a level that has few wins.
+        impossible.truncate(winnable.len().div_ceil(IMPOSSIBLE_EVERY as usize - 1));
         let sharing = self.share_reasons(&winnable, &impossible);
         if 2 * sharing.len() <= winnable.len() {
             let with_own = |Drawn { position, look, .. }: Drawn| {

@@ -16,6 +16,7 @@ pub mod homework;
 mod move_writer;
 mod pattern;
 mod play;
+pub mod published;
 mod puzzle;
 mod revision;
 mod script;

@@ -6,13 +6,17 @@ use serde_json::{Value, json};
 
 /// The task with each of the `nodes` replaced by the one at its place in `order`.
 pub fn swapped(task: &Value, nodes: &[String], order: &[&str]) -> Value {
+    renamed(&task.to_string(), nodes, order).parse().expect("only names have changed")
+}
+
+/// The same for any text, such as a move's label.
+pub fn renamed(text: &str, nodes: &[String], order: &[&str]) -> String {
     let is_boundary = |c: char| !c.is_alphanumeric();
     let rename = |piece: &str| {
         let (word, rest) = piece.split_at(piece.trim_end_matches(is_boundary).len());
         [nodes.iter().position(|node| node == word).map_or(word, |index| order[index]), rest].concat()
     };
-    let renamed: String = task.to_string().split_inclusive(is_boundary).map(rename).collect();
-    renamed.parse().expect("only names have changed")
+    text.split_inclusive(is_boundary).map(rename).collect()
 }
 
 /// What tells tasks apart. The solution doesn't, and neither does the order of cuts in a row, or of a link's two ends.

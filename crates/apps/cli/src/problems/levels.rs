@@ -3,7 +3,10 @@
 use anyhow::{Context, Result, anyhow, ensure};
 use quorum_game::Stats;
 use quorum_lesson::Lesson;
-use quorum_lesson_runner::homework::{self, Wanted};
+use quorum_lesson_runner::{
+    homework::{self, Wanted},
+    published::Published,
+};
 use quorum_text::say;
 use serde_json::Value;
 
@@ -21,7 +24,8 @@ pub fn steps(json: &Value, tries: u64) -> Result<Vec<Value>> {
     let board = quorum_protocols::boards().into_iter().find(|board| board.id == protocol);
     let board = board.with_context(|| format!("{protocol} has no board"))?;
     let (count, states_max, random_games) = (POSITIONS, STATES_MAX, Stats::RANDOM_GAMES);
-    let wanted = Wanted { count, tries, states_max, random_games, seed: 0, are_new: false };
+    let wanted =
+        Wanted { count, tries, states_max, random_games, seed: 0, are_new: false, published: &Published::default() };
     let mut steps = json["steps"].as_array().cloned().unwrap_or_default();
     for (index, step) in lesson.steps.iter().enumerate() {
         let Some(level) = step.level().filter(|level| level.generator.is_some()) else { continue };

@@ -119,7 +119,7 @@ fn row(files: &LessonFiles, index: usize, mark: &StepMark, work: Option<&StepWor
     };
     html! {
         <li data-work={mark.id.clone()} data-done={done.to_string()}>
-            { draw_icon(if is_call || work.is_some_and(|work| work.rule.is_some()) { "question" } else if mark.right.unwrap_or(done) { "check" } else { "close" }) }
+            { draw_icon(if is_call || work.is_some_and(|work| work.rule.is_some()) { "question" } else if mark.right.unwrap_or(done) && !lacks_rule { "check" } else { "close" }) }
             <b>{ files.prose.section(step.id()).map_or(step.id(), |section| &section.title) }if let Some(worth) = worth { <small>{ worth }</small> }</b>
             <span>{ status }</span>
         </li>

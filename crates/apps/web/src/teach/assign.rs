@@ -62,16 +62,16 @@ pub fn Assign(AssignProps { files }: &AssignProps) -> Html {
     let onclick = move |_| ask.set(Some((wanted, u64::from(random()) << 32 | u64::from(random()))));
     let is_current = choices.is_some_and(|(own, _)| own == wanted) && !matches!(made, Loaded::Failed(_));
     let is_lab = files.lesson.runs_programs() && files.lesson.steps.iter().all(|step| step.repair().is_none());
-    let is_all_public = files.is_hosted() && !is_lab && !files.lesson.has_practice() && files.lesson.practice.is_none();
+    let is_own_lab = is_lab && !files.is_hosted();
+    let is_all_public = files.is_hosted() && !files.lesson.has_practice() && files.lesson.practice.is_none();
     let has_earlier = use_memo((), |()| has_keys());
     html! {
         <>
             <p>{ if is_lab && files.is_hosted() { t!("assign-about-lab") } else { t!("assign-about") } }</p>
             { switch("allow-hints", &has_hints, t!("teach-hints")) }
-            if is_lab {
+            if !is_own_lab { { switch("count-all", &counts_all, t!("assign-count-all")) } }
+            if is_own_lab || is_lab && wanted.counts_all {
                 { switch("partial-credit", &gives_partial_credit, t!("assign-partial-credit")) }
-            } else {
-                { switch("count-all", &counts_all, t!("assign-count-all")) }
             }
             if is_current {
                 { when_loaded(&made, t!("assign-running"), |key| html! { if let Some(key) = key.clone() { <AssignmentFiles files={key} is_new=true /> } }) }

@@ -79,8 +79,8 @@ impl Making<'_> {
             Vec::from_iter((0..lesson.steps.len()).filter(|index| is_wanted(&lesson.steps[*index])))
         };
         let has_repair = |step: &Step| step.level().is_some_and(|level| level.repair.is_some());
-        let is_own = |step: &Step| step.is_personal() && is_secret(step);
-        let points = indexes(&|step| step.is_graded() && (order.counts_all || is_lab(step) || is_own(step)));
+        let is_own = |step: &Step| (step.is_personal() || is_lab(step)) && is_secret(step);
+        let points = indexes(&|step| step.is_graded() && (order.counts_all || is_own(step)));
         // A public rule can be looked up, so it needs a student's own positions to vouch for it.
         let are_rules_earned = !order.is_public || !points.is_empty();
         let rules = indexes(&|step| has_repair(step) && are_rules_earned);
