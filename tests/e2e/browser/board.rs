@@ -348,6 +348,8 @@ fn only_the_key_has_a_finales_untaught_rules_and_what_it_leaves_out(page: &Page)
     page.go("lessons/invent-lock/?answer-key");
     page.read("[data-printed=whole-sheet]", UNTAUGHT);
     page.see("[data-printed=whole-sheet] [data-left-out=renew]");
+    page.read("[data-printed=spare-redis] .lanes", "Spare");
+    assert!(!page.text("[data-printed=spare-redis]").contains("n3"), "a step has its own names");
     page.go("lessons/invent-lock/?handout");
     page.see_no("[data-right]");
     page.see("[data-printed=whole-sheet] .paper-question li");

@@ -27,7 +27,7 @@ pub use lesson_files::{
     LessonFiles, LessonOrigin, attempt_prefix, fetch_curriculum, fetch_summaries, use_lesson_files,
 };
 pub use mistakes::{due_mistakes, review_href, set_mistake};
-pub use names::{button_name, pressed_button, stake_name, use_names, use_names_of};
+pub use names::{button_name, names_in, pressed_button, stake_name, use_names, use_names_of};
 pub use opened_files::{OpenedFiles, RosterFile};
 pub use progress::{
     DeletedProgress, EarlierProgress, choose_track, chosen_track, earlier_progress, export_progress, forget_progress,

@@ -2,6 +2,7 @@
 
 use quorum_kernel::{Arg, Text};
 use quorum_lanes::picture_key;
+use quorum_lesson::prose::Names;
 use quorum_text::{name, own_name, set_names};
 use yew::{hook, use_memo};
 
@@ -25,27 +26,30 @@ pub fn use_names(files: &LessonFiles, step: Option<String>) {
 #[hook]
 pub fn use_names_of(files: Option<&LessonFiles>, step: Option<String>) {
     set_names(&use_memo((files.map(|files| files.prose.clone()), step), |(_, step)| {
-        let Some(files) = files else { return Default::default() };
-        let pictures = files.lesson.pictures.iter().map(|(id, picture)| (picture_key(id), picture.clone()));
-        let mut names = files.prose.names_in(step.as_deref().unwrap_or_default());
-        // A stake often has the ID of the key that it shows, but its name is a title that fits in no sentence.
-        let stakes = || {
-            files.lesson.steps.iter().flat_map(|step| step.frame.stakes.iter().flatten()).chain(&files.lesson.stakes)
-        };
-        for (id, _) in names.0.iter_mut().filter(|(id, _)| stakes().any(|stake| stake.id == *id)) {
-            *id = stake_key(id);
-        }
-        // A button can have the ID of a value in its requests, but its label isn't that value's name.
-        let puzzles = files.lesson.steps.iter().filter_map(|step| step.frame.puzzle.as_ref());
-        let buttons: Vec<_> = puzzles.flat_map(|puzzle| &puzzle.buttons).collect();
-        let is_value =
-            |id: &str| buttons.iter().flat_map(|it| &it.acts).any(|act| act.split(' ').skip(3).any(|word| word == id));
-        for (id, _) in names.0.iter_mut().filter(|(id, _)| is_value(id) && buttons.iter().any(|it| it.id == *id)) {
-            *id = button_key(id);
-        }
-        names.0.extend(pictures);
-        names
+        files.map(|files| names_in(files, step.as_deref().unwrap_or_default())).unwrap_or_default()
     }));
+}
+
+/// The names and pictures in the step with this ID.
+pub fn names_in(files: &LessonFiles, step: &str) -> Names {
+    let pictures = files.lesson.pictures.iter().map(|(id, picture)| (picture_key(id), picture.clone()));
+    let mut names = files.prose.names_in(step);
+    // A stake often has the ID of the key that it shows, but its name is a title that fits in no sentence.
+    let stakes =
+        || files.lesson.steps.iter().flat_map(|step| step.frame.stakes.iter().flatten()).chain(&files.lesson.stakes);
+    for (id, _) in names.0.iter_mut().filter(|(id, _)| stakes().any(|stake| stake.id == *id)) {
+        *id = stake_key(id);
+    }
+    // A button can have the ID of a value in its requests, but its label isn't that value's name.
+    let puzzles = files.lesson.steps.iter().filter_map(|step| step.frame.puzzle.as_ref());
+    let buttons: Vec<_> = puzzles.flat_map(|puzzle| &puzzle.buttons).collect();
+    let is_value =
+        |id: &str| buttons.iter().flat_map(|it| &it.acts).any(|act| act.split(' ').skip(3).any(|word| word == id));
+    for (id, _) in names.0.iter_mut().filter(|(id, _)| is_value(id) && buttons.iter().any(|it| it.id == *id)) {
+        *id = button_key(id);
+    }
+    names.0.extend(pictures);
+    names
 }
 
 /// The lesson's name for a stake, or else its ID.

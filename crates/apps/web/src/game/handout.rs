@@ -7,7 +7,7 @@ use quorum_game::{
 };
 use quorum_kernel::Text;
 use quorum_lesson::prose::Choice;
-use quorum_text::say;
+use quorum_text::{say, with_names};
 use yew::{Html, html};
 
 use super::{
@@ -16,7 +16,12 @@ use super::{
     rules::{is_untaught, left_out, rule_list},
     words::{Words, line, sentence},
 };
-use crate::{files::LessonFiles, game::board::still, teach::levels::verb_words, widgets::Styled};
+use crate::{
+    files::{LessonFiles, names_in},
+    game::board::still,
+    teach::levels::verb_words,
+    widgets::Styled,
+};
 
 /// A step's first screen, and how the checker plays it.
 #[derive(Clone)]
@@ -63,22 +68,25 @@ pub fn handout(files: &LessonFiles, steps: &[PrintedStep], with_answers: bool) -
         let words = Words { lesson: &files.lesson, prose: &files.prose, screen, seed: 0, is_graded: false };
         let (section, is_sheet) = (words.section()?, matches!(screen.task, Task::Sheet { .. }));
         let is_level = matches!(screen.task, Task::Play { .. });
-        Some(html! {
-            <section data-printed={section.id.clone()}>
-                <h2>{ format!("{}. {}", screen.step + 1, section.title) }</h2>
-                <div class="prose"><p>{ line(&section.body) }</p><p><b>{ line(&section.goal) }</b></p></div>
-                if !is_sheet { <div class="game">{ still(screen) }</div> }
-                if is_level { { for allowed_moves(words) } }
-                if is_level || matches!(screen.task, Task::Exam { .. }) { { rule_list(words) } }
-                <div class="prose">
-                    { for section.notes.iter().filter(|_| matches!(screen.task, Task::Tour { .. })).map(|note| crate::lesson::prose_blocks(&note.text)) }
-                    if with_answers && is_level { { solution(words, printed) } }
-                    if with_answers && !is_sheet { <p>{ line(&section.then) }</p> }
-                    { questions(words, with_answers) }
-                    if is_sheet && with_answers { { for left_out(words.lesson, words.prose) } }
-                </div>
-            </section>
-        })
+        let names = names_in(files, &section.id);
+        Some(with_names(names.clone(), || {
+            html! {
+                <section data-printed={section.id.clone()}>
+                    <h2>{ format!("{}. {}", screen.step + 1, section.title) }</h2>
+                    <div class="prose"><p>{ line(&section.body) }</p><p><b>{ line(&section.goal) }</b></p></div>
+                    if !is_sheet { <div class="game">{ still(screen, names) }</div> }
+                    if is_level { { for allowed_moves(words) } }
+                    if is_level || matches!(screen.task, Task::Exam { .. }) { { rule_list(words) } }
+                    <div class="prose">
+                        { for section.notes.iter().filter(|_| matches!(screen.task, Task::Tour { .. })).map(|note| crate::lesson::prose_blocks(&note.text)) }
+                        if with_answers && is_level { { solution(words, printed) } }
+                        if with_answers && !is_sheet { <p>{ line(&section.then) }</p> }
+                        { questions(words, with_answers) }
+                        if is_sheet && with_answers { { for left_out(words.lesson, words.prose) } }
+                    </div>
+                </section>
+            }
+        }))
     };
     html! {
         <Styled file="play.css">

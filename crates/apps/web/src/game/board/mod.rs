@@ -12,7 +12,8 @@ use quorum_game::{
 };
 use quorum_kernel::NodeId;
 use quorum_lanes::{Mode, Piece, Size, Subject, WIDE, layout};
-use quorum_text::say;
+use quorum_lesson::prose::Names;
+use quorum_text::{say, with_names};
 use yew::{
     Callback, Html, Properties, classes, component, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq,
 };
@@ -141,14 +142,14 @@ pub fn figure(layout: &Piece) -> Html {
     html! { <div class="gameboard still">{ paint(layout, &Callback::noop()) }</div> }
 }
 
-/// A screen's last frame, with buttons that can't be pressed.
-pub fn still(screen: &Screen) -> Html {
+/// A screen's last frame, with buttons that can't be pressed. A page can show several steps, so it has its own names.
+pub fn still(screen: &Screen, names: Names) -> Html {
     let lanes = (screen.peaks.seats.len() * screen.traces.len()).max(3) as i32;
     let screen = screen.clone();
     let draw = move |width| {
         let room = Size::new(width, if width >= WIDE { 90 + 52 * lanes } else { 480 });
         let subject = screen.frames.last().map(|it| Subject::new(it, &screen.traces, &screen.peaks, Mode::Exploring));
-        subject.map(|subject| layout(&subject, room)).unwrap_or_default()
+        with_names(names.clone(), || subject.map(|subject| layout(&subject, room)).unwrap_or_default())
     };
     html! { <div inert=true><Still layout={draw} /></div> }
 }

@@ -8,7 +8,7 @@ use yew::{Html, Properties, component, html};
 
 use super::picture::SavePicture;
 use crate::{
-    files::LessonFiles,
+    files::{LessonFiles, names_in},
     game::{BoardProgram, board::still, words::line},
     platform::{Query, use_task, use_translation},
     widgets::{CopyField, link_field, when_loaded},
@@ -47,7 +47,7 @@ pub fn Challenge(ChallengeProps { files, screen }: &ChallengeProps) -> Html {
                 <div class="keepsake dare">
                     <h3>{ &dare }</h3>
                     <p>{ for files.prose.section(&screen.saved.step).map(|section| line(&section.goal)) }</p>
-                    <div class="game">{ still(start) }</div>
+                    <div class="game">{ still(start, names_in(files, &screen.saved.step)) }</div>
                     <small>{ t!("brand") }{ " · " }{ if files.is_hosted() { link } else { &files.prose.title } }</small>
                 </div>
             </>
