@@ -21,6 +21,8 @@ const POSITIONS: usize = 12;
 const POSITIONS_MIN: usize = 3;
 /// How many starts are drawn for a step.
 const TRIES: u64 = 120;
+/// The same for a level, because copied attacks win many of its positions.
+const LEVEL_TRIES: u64 = 300;
 /// An instructor waits for these searches and games, so they're smaller than those for a lesson's own positions.
 const STATES_MAX: usize = 1_000;
 const RANDOM_GAMES: u32 = 200;
@@ -36,7 +38,9 @@ pub fn assign(protocol: &AnyProtocol, begin_search: BeginSearch, mut making: Mak
     let graded = lesson.steps.iter().enumerate().filter(|(_, step)| step.is_graded());
     if let Some(game) = lesson.game() {
         let board = protocol.board().map_err(LessonFault::into_problem)?;
-        let published = Published::in_keys_of(&making.public_games(), board);
+        let clients = (0..lesson.steps.len()).map(|index| lesson.scenario_of(index).clients).max().unwrap_or_default();
+        let members = Members { servers: lesson.scenario.servers, clients };
+        let published = Published::in_keys_of(&making.public_games(), board, members);
         for (index, _) in graded {
             let positions = positions(&game, board, index, seed, &published);
             if positions.len() >= POSITIONS_MIN {
@@ -58,13 +62,13 @@ pub fn assign(protocol: &AnyProtocol, begin_search: BeginSearch, mut making: Mak
 
 /// A quick search is enough for most levels, and the others get a larger one.
 fn positions(game: &Game, board: AnyBoard, index: usize, seed: u64, published: &Published) -> Vec<LevelVariation> {
-    let (count, tries, states_max, random_games) = (POSITIONS, TRIES, STATES_MAX, RANDOM_GAMES);
+    let (count, tries, states_max, random_games) = (POSITIONS, LEVEL_TRIES, STATES_MAX, RANDOM_GAMES);
     let wanted = Wanted { count, tries, states_max, random_games, seed, are_new: true, published };
     let found = homework::positions(game, board, index, wanted);
-    if found.len() >= POSITIONS / 2 {
+    if found.len() >= POSITIONS_MIN {
         return found;
     }
-    homework::positions(game, board, index, Wanted { tries: 3 * tries, states_max: 3 * states_max, ..wanted })
+    homework::positions(game, board, index, Wanted { states_max: 3 * states_max, ..wanted })
 }
 
 /// New tasks for a step with the clock: its own ones, after some nodes have traded places. They pass the check.

@@ -3,45 +3,52 @@
 use std::collections::BTreeSet;
 
 use quorum_game::{AnyBoard, Arena, Game, Solution};
-use quorum_kernel::NodeId;
+use quorum_kernel::{Members, NodeId};
 
 use crate::swaps::renamed;
 
 /// The orders of three nodes. Any further ones keep their places.
 const ORDERS: [[u8; 3]; 6] = [[1, 2, 3], [2, 1, 3], [1, 3, 2], [2, 3, 1], [3, 1, 2], [3, 2, 1]];
 
-/// Each attack from each of its moves on, with its people and its servers in every order.
+/// Each attack from each of its moves on, with its people and its servers in every order. They're sorted.
 #[derive(Debug, Default)]
-pub struct Published(BTreeSet<Vec<String>>);
+pub struct Published(Vec<Vec<String>>);
 
 impl Published {
-    /// The shortest win in each level of these games, which are played on this board.
-    pub fn in_keys_of(games: &[Game], board: AnyBoard) -> Self {
+    /// The start and the shortest win of each level of these games, for a cluster with these members.
+    pub fn in_keys_of(games: &[Game], board: AnyBoard, Members { servers, clients }: Members) -> Self {
         let mut copies = BTreeSet::new();
         for game in games {
-            let has_win = |index: &usize| game.steps[*index].level().is_some_and(|level| level.par.is_some());
-            for arena in (0..game.steps.len()).filter(has_win).filter_map(|index| game.arena(board, index).ok()) {
-                let Solution::Moves(attack) = arena.solve(&[]) else { continue };
-                for attack in in_every_order(&attack, NodeId::client) {
-                    for attack in in_every_order(&attack, NodeId::server) {
+            for (index, step) in game.steps.iter().enumerate() {
+                let Some(level) = step.level().filter(|level| level.par.is_some()) else { continue };
+                let Ok(Solution::Moves(win)) = game.arena(board, index).map(|arena| arena.solve(&[])) else { continue };
+                // The board shows the moves before the start too.
+                for attack in in_every_order(&[&level.start[..], &win].concat(), NodeId::client, clients) {
+                    for attack in in_every_order(&attack, NodeId::server, servers) {
                         copies.extend((0..attack.len()).map(|first| attack[first..].to_vec()));
                     }
                 }
             }
         }
-        Self(copies)
+        Self(Vec::from_iter(copies))
     }
 
     /// Whether one of them wins here, if the student skips the moves that aren't possible.
     pub fn wins(&self, arena: &dyn Arena) -> bool {
-        self.0.iter().any(|moves| arena.repeat(moves).is_won)
+        // Without its first move, an attack is another one of these.
+        let can_begin = |alike: &&[Vec<String>]| !arena.repeat(&alike[0][..1]).moves.is_empty();
+        let mut attacks = self.0.chunk_by(|one, other| one[0] == other[0]).filter(can_begin).flatten();
+        attacks.any(|moves| arena.repeat(moves).is_won)
     }
 }
 
-fn in_every_order(moves: &[String], node: fn(u8) -> NodeId) -> [Vec<String>; 6] {
+/// The moves after the first `count` nodes of a kind have traded places.
+fn in_every_order(moves: &[String], node: fn(u8) -> NodeId, count: u8) -> Vec<Vec<String>> {
     let names = |order: [u8; 3]| order.map(|number| node(number).to_string());
-    ORDERS.map(|order| {
+    let exists = |order: &[u8; 3]| order.iter().zip(1..).all(|(number, place)| *number == place || *number <= count);
+    let rename = |order: [u8; 3]| {
         let (nodes, order) = (names(ORDERS[0]), names(order));
         moves.iter().map(|label| renamed(label, &nodes, &order.each_ref().map(String::as_str))).collect()
-    })
+    };
+    ORDERS.into_iter().filter(exists).map(rename).collect()
 }

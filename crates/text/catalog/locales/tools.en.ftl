@@ -99,7 +99,7 @@ grades-from-key = { $n ->
    *[other] Graded { $n } files with the assignment’s key.
 }
 grades-no-key = { $why } Drop that file here.
-grades-not-the-key = this is the file for students. To grade, drop the assignment’s key, whose name ends with “-key.json”.
+grades-not-the-key = This is the file for students. To grade, drop the assignment’s key, whose name ends with “-key.json”.
 grades-not-assigned = This work is for a lesson, not for an assignment, so its answers were public or could be found. For graded work, use “Make the assignment” under “Teach”.
 grades-ids-unchecked = Each student’s ID picks their problems. Add the roster to check that students have used their own.
 grades-earlier-files = The last of this student’s files counts. The others: { $files }.
