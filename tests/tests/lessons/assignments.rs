@@ -267,6 +267,15 @@ fn a_student_writes_each_rule_without_a_verdict_and_the_grader_attacks_it() {
 }
 
 #[test]
+fn rules_need_more_than_half_of_a_students_own_positions() {
+    let mut key = parse(&GAME_KEY);
+    for expected in [2, 2, 1, 0] {
+        assert_eq!(key.wins_for_rules(), expected);
+        key.assignment.as_mut().expect("its terms").points.pop();
+    }
+}
+
+#[test]
 fn the_file_for_students_has_no_answers() {
     for key in [&*GAME_KEY, &*SET_KEY] {
         let (theirs, key) = (for_students(key), parse(key));

@@ -89,6 +89,6 @@ pub fn step_worth(lesson: &Lesson, index: usize) -> Text {
 /// Says how many of their own positions a student has to win before their rules count, if that's any.
 pub fn rules_condition(lesson: &Lesson) -> Option<Text> {
     let own = lesson.own_positions().count();
-    let condition = Text::new("assign-rules-condition").with("n", own.div_ceil(2)).with("of", own);
+    let condition = Text::new("assign-rules-condition").with("n", lesson.wins_for_rules()).with("of", own);
     (own > 0 && lesson.graded_rules().next().is_some()).then_some(condition)
 }

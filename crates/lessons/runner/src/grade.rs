@@ -66,11 +66,12 @@ pub fn grade(protocol: &AnyProtocol, lesson: &Lesson, hand_in: &HandIn) -> Resul
     Ok(grade)
 }
 
-/// Counts right rules as done, unless the student has won half of their [own positions](Lesson::own_positions).
+/// Counts right rules as done, unless the student has won [enough](Lesson::wins_for_rules) of their own positions.
 fn withhold_rules(lesson: &Lesson, grade: &mut Grade) {
     let of = lesson.own_positions().count();
     let won = lesson.own_positions().filter(|index| grade.steps[*index] == StepGrade::Solved).count();
-    for rule in grade.steps[lesson.steps.len()..].iter_mut().filter(|it| 2 * won < of && **it == StepGrade::Solved) {
+    let are_too_few = won < lesson.wins_for_rules();
+    for rule in grade.steps[lesson.steps.len()..].iter_mut().filter(|it| are_too_few && **it == StepGrade::Solved) {
         (*rule, grade.withheld) = (StepGrade::Done, Some(text!("grade-rule-too-few-wins", won, of)));
     }
 }

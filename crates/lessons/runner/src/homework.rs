@@ -145,7 +145,7 @@ impl Search<'_> {
     }
 
     /// Positions that can't be won, and others with the same reasons, so that those don't tell the two kinds apart. If most
-    /// of the others can't offer those reasons, all positions can be won.
+    /// of the others can only offer different ones, all positions can be won.
     fn with_reasons(&mut self) -> Vec<LevelVariation> {
         let (winnable, mut impossible) = self.generate(self.wanted.count / IMPOSSIBLE_EVERY as usize);
         // Otherwise, guessing a reason would pay in a level that has few wins.
@@ -156,7 +156,10 @@ impl Search<'_> {
                 let seed = digest(&(self.wanted.seed, &position.start));
                 Some(LevelVariation { reasons: self.positions.reasons(&position, &look, seed, &PARS)?, ..position })
             };
-            return winnable.into_iter().filter_map(with_own).collect();
+            let own = Vec::from_iter(winnable.into_iter().filter_map(with_own));
+            if own.len() >= sharing.len() {
+                return own;
+            }
         }
         impossible.retain(|other| sharing.iter().any(|it| it.reasons == other.reasons));
         [sharing, impossible].concat()

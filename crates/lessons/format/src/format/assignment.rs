@@ -41,10 +41,16 @@ impl Lesson {
         self.steps.iter().enumerate().filter(move |(index, _)| is_graded(index))
     }
 
-    /// The indexes of the steps in which each student has their own position, and earns a point for it. A rule is the same for
-    /// everybody, so a student has to win half of these before theirs count.
+    /// The indexes of the steps in which each student has their own position, and earns a point for it.
     pub fn own_positions(&self) -> impl Iterator<Item = usize> {
         (0..self.steps.len()).filter(|index| self.earns_point(*index) && self.steps[*index].is_personal())
+    }
+
+    /// How many of their own positions a student has to win before their rules count, which are the same for everybody. It's
+    /// more than half, so that one lucky guess isn't enough.
+    pub fn wins_for_rules(&self) -> usize {
+        let own = self.own_positions().count();
+        own.min(own / 2 + 1)
     }
 
     /// The highest possible number of points.
