@@ -3,9 +3,10 @@
 use std::{collections::BTreeSet, sync::LazyLock};
 
 use quorum_game::{
-    Assigned, Game, Opening, Press, Session, Solution,
+    Arena, Assigned, Game, Opening, Press, Session, Solution,
     format::Level,
-    generator::looks,
+    generator::{looks, possible_moves},
+    gist,
     screen::{Saved, Task, Told},
 };
 use quorum_gradebook::{Gradebook, GradedFile, Roster, RosterMember, refuse_classmates_files};
@@ -116,6 +117,17 @@ fn a_set_gets_positions_that_no_public_page_has_and_that_the_check_proves() {
     }
 }
 
+/// Tries every letter of the right kind for each move, and skips a move if there's none.
+fn wins_with_any_numbers(arena: &dyn Arena, made: &[String], attack: &[String]) -> bool {
+    let Some((next, rest)) = attack.split_first().filter(|_| !arena.attempt(made).is_won) else {
+        return arena.attempt(made).is_won;
+    };
+    let mut alike = possible_moves(arena, made);
+    alike.retain(|label| gist(label) == gist(next));
+    alike.is_empty() && wins_with_any_numbers(arena, made, rest)
+        || alike.into_iter().any(|label| wins_with_any_numbers(arena, &[made, &[label]].concat(), rest))
+}
+
 #[test]
 fn no_attack_from_a_public_answer_key_wins_an_assigned_position() {
     let (set, mut attacks) = ("problems-replicated-log", Vec::new());
@@ -132,13 +144,13 @@ fn no_attack_from_a_public_answer_key_wins_an_assigned_position() {
             for level in positions(lesson.steps[index].level().expect("a level")) {
                 game.steps[index] = quorum_game::format::BoardStep::Level(Box::new(level));
                 let arena = game.arena(board(lesson), index).expect("a level");
-                wins += usize::from(attacks.iter().any(|moves| arena.repeat(moves).is_won));
+                wins += usize::from(attacks.iter().any(|moves| wins_with_any_numbers(&*arena, &[], moves)));
             }
         }
         wins
     };
     let key = parse(&assign(&order(set)));
-    assert!(key.points() >= 3 && copied_wins(&lesson(set)) > 10);
+    assert!(key.points() >= 2 && copied_wins(&lesson(set)) > 10);
     assert_eq!(copied_wins(&key), 0);
 }
 

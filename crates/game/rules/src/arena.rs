@@ -1,5 +1,6 @@
 //! A position with its verbs and its goal. Only this part of the crate is compiled for each protocol.
 
+mod copying;
 mod drawing;
 mod journal;
 mod mover;
@@ -23,6 +24,7 @@ use crate::{
     peaks::Peaks,
     trace::Trace,
 };
+pub use copying::gist;
 pub use script::Script;
 pub use search::STATES_MAX;
 pub(crate) use terms::cuts_a_person;
@@ -132,6 +134,10 @@ pub trait Arena {
     /// Repeats moves that were made under other rules. A letter that doesn't exist is replaced with another one on the
     /// same link, a request can go to another server, and other impossible moves are left out.
     fn repeat(&self, moves: &[String]) -> Attempt;
+
+    /// Whether one of these attacks wins. Each of their moves is a [`gist`]: it stands for any possible move that has this
+    /// gist, and is left out if there's none.
+    fn is_won_by_copying(&self, attacks: &[&[String]]) -> bool;
 
     /// Searches for the shortest way to the goal after these moves.
     fn solve(&self, moves: &[String]) -> Solution;
@@ -323,6 +329,10 @@ impl<P: Playable> Arena for TypedArena<P> {
             }
         }
         self.judge(&play.position, made)
+    }
+
+    fn is_won_by_copying(&self, attacks: &[&[String]]) -> bool {
+        self.is_won_after(&self.start, attacks)
     }
 
     fn solve(&self, moves: &[String]) -> Solution {

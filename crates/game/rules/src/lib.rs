@@ -21,7 +21,7 @@ mod stats;
 pub mod table;
 pub mod trace;
 
-pub use arena::{AnyBoard, Arena, Attempt, MOVES_MAX, STATES_MAX, Script, Solution, actions_of};
+pub use arena::{AnyBoard, Arena, Attempt, MOVES_MAX, STATES_MAX, Script, Solution, actions_of, gist};
 pub use cases::{RULES_MAX, is_written};
 pub use format::{Fault, Game};
 pub use game::{Assigned, Opening, Reply, Request, Session};

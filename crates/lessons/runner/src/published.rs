@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorum_game::{AnyBoard, Arena, Game, Solution};
+use quorum_game::{AnyBoard, Arena, Game, Solution, gist};
 use quorum_kernel::{Members, NodeId};
 
 use crate::swaps::renamed;
@@ -10,9 +10,9 @@ use crate::swaps::renamed;
 /// The orders of three nodes. Any further ones keep their places.
 const ORDERS: [[u8; 3]; 6] = [[1, 2, 3], [2, 1, 3], [1, 3, 2], [2, 3, 1], [3, 1, 2], [3, 2, 1]];
 
-/// Each attack from each of its moves on, with its people and its servers in every order. They're sorted.
+/// Each attack from each of its moves on, with its people and its servers in every order.
 #[derive(Debug, Default)]
-pub struct Published(Vec<Vec<String>>);
+pub struct Published(BTreeSet<Vec<String>>);
 
 impl Published {
     /// The start and the shortest win of each level of these games, for a cluster with these members.
@@ -23,22 +23,20 @@ impl Published {
                 let Some(level) = step.level().filter(|level| level.par.is_some()) else { continue };
                 let Ok(Solution::Moves(win)) = game.arena(board, index).map(|arena| arena.solve(&[])) else { continue };
                 // The board shows the moves before the start too.
-                for attack in in_every_order(&[&level.start[..], &win].concat(), NodeId::client, clients) {
+                let attack = Vec::from_iter(level.start.iter().chain(&win).map(|label| gist(label)));
+                for attack in in_every_order(&attack, NodeId::client, clients) {
                     for attack in in_every_order(&attack, NodeId::server, servers) {
                         copies.extend((0..attack.len()).map(|first| attack[first..].to_vec()));
                     }
                 }
             }
         }
-        Self(Vec::from_iter(copies))
+        Self(copies)
     }
 
     /// Whether one of them wins here, if the student skips the moves that aren't possible.
     pub fn wins(&self, arena: &dyn Arena) -> bool {
-        // Without its first move, an attack is another one of these.
-        let can_begin = |alike: &&[Vec<String>]| !arena.repeat(&alike[0][..1]).moves.is_empty();
-        let mut attacks = self.0.chunk_by(|one, other| one[0] == other[0]).filter(can_begin).flatten();
-        attacks.any(|moves| arena.repeat(moves).is_won)
+        arena.is_won_by_copying(&Vec::from_iter(self.0.iter().map(Vec::as_slice)))
     }
 }
 
