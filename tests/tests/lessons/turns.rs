@@ -84,7 +84,8 @@ fn the_handler_is_right_and_a_variants_answer_does_harm() {
 
 #[test]
 fn time_waits_until_an_answer_has_a_run() {
-    let mut learner = Learner::open("one", rpc_lesson(second_call()));
+    // No variant ignores a first call.
+    let mut learner = Learner::open("one", rpc_lesson(with(second_call(), "start", json!([{"act": "invoke c1 buy"}]))));
     let (clock, turn) = (learner.scene.clock.clone(), learner.task().0.clone());
     let nothing = turn.answers.iter().find(|answer| answer.lines.is_empty()).expect("it's offered");
     for command in

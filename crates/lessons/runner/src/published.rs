@@ -7,7 +7,7 @@ use quorum_kernel::{Members, NodeId};
 
 use crate::swaps::renamed;
 
-/// The orders of three nodes. Any further ones keep their places.
+/// The orders of three nodes. The site's problems have at most three nodes with the same job.
 const ORDERS: [[u8; 3]; 6] = [[1, 2, 3], [2, 1, 3], [1, 3, 2], [2, 3, 1], [3, 1, 2], [3, 2, 1]];
 
 /// Each attack from each of its moves on, with its people and its servers in every order.
@@ -40,13 +40,14 @@ impl Published {
     }
 }
 
-/// The moves after the first `count` nodes of a kind have traded places.
-fn in_every_order(moves: &[String], node: fn(u8) -> NodeId, count: u8) -> Vec<Vec<String>> {
-    let names = |order: [u8; 3]| order.map(|number| node(number).to_string());
+/// The moves after any three neighbors among `count` nodes of a kind have traded places.
+fn in_every_order(moves: &[String], node: fn(u8) -> NodeId, count: u8) -> BTreeSet<Vec<String>> {
     let exists = |order: &[u8; 3]| order.iter().zip(1..).all(|(number, place)| *number == place || *number <= count);
-    let rename = |order: [u8; 3]| {
+    let rename = |before: u8, order: [u8; 3]| {
+        let names = |order: [u8; 3]| order.map(|number| node(before + number).to_string());
         let (nodes, order) = (names(ORDERS[0]), names(order));
         moves.iter().map(|label| renamed(label, &nodes, &order.each_ref().map(String::as_str))).collect()
     };
-    ORDERS.into_iter().filter(exists).map(rename).collect()
+    let orders = |before| ORDERS.into_iter().filter(exists).map(move |order| rename(before, order));
+    (0..=count.saturating_sub(3)).flat_map(orders).collect()
 }

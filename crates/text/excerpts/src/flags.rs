@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use crate::indent;
 
-/// What a variant's declaration begins with, up to its ID.
-const DECLARATION: &str = "Mutant::new(\"";
+/// What a variant's declaration can begin with, up to its ID.
+const DECLARATIONS: [&str; 3] = ["Mutant::new(\"", "stalling(\"", "targeted(\""];
 /// What comes before a flag's name wherever it's set or read.
 const FLAG: &str = "bugs.";
 
@@ -35,7 +35,10 @@ fn has_call(code: &str) -> bool {
 
 /// Each variant's ID, and the rest of its declaration.
 fn declarations(source: &str) -> impl Iterator<Item = (&str, &str)> {
-    source.split(DECLARATION).skip(1).filter_map(|text| {
+    let starts = move || DECLARATIONS.into_iter().flat_map(|start| source.match_indices(start));
+    starts().filter_map(move |(at, start)| {
+        let end = starts().map(|(next, _)| next).filter(|next| *next > at).min().unwrap_or(source.len());
+        let text = &source[at + start.len()..end];
         let (id, rest) = text.split_once('"')?;
         Some((id, rest.split_once(";\n\n").map_or(rest, |(declaration, _)| declaration)))
     })
