@@ -122,10 +122,10 @@ fn wins_with_any_numbers(arena: &dyn Arena, made: &[String], attack: &[String]) 
     let Some((next, rest)) = attack.split_first().filter(|_| !arena.attempt(made).is_won) else {
         return arena.attempt(made).is_won;
     };
-    let mut alike = possible_moves(arena, made);
-    alike.retain(|label| gist(label) == gist(next));
-    alike.is_empty() && wins_with_any_numbers(arena, made, rest)
-        || alike.into_iter().any(|label| wins_with_any_numbers(arena, &[made, &[label]].concat(), rest))
+    let mut similar = possible_moves(arena, made);
+    similar.retain(|label| gist(label) == gist(next));
+    similar.is_empty() && wins_with_any_numbers(arena, made, rest)
+        || similar.into_iter().any(|label| wins_with_any_numbers(arena, &[made, &[label]].concat(), rest))
 }
 
 #[test]

@@ -135,8 +135,8 @@ pub trait Arena {
     /// same link, a request can go to another server, and other impossible moves are left out.
     fn repeat(&self, moves: &[String]) -> Attempt;
 
-    /// Whether one of these attacks wins. Each of their moves is a [`gist`]: it stands for any possible move that has this
-    /// gist, and is left out if there's none.
+    /// Whether one of these attacks wins. Each of their moves is a [`gist`]. It tries every possible move with that
+    /// gist, and skips the move if there's none.
     fn is_won_by_copying(&self, attacks: &[&[String]]) -> bool;
 
     /// Searches for the shortest way to the goal after these moves.

@@ -95,8 +95,8 @@ pub enum Write {
     /// The server sells a ticket to this client, for the call with this ID. The ticket and the reply are written
     /// together, so a crash can't separate them.
     Sell(NodeId, u32),
-    /// A buggy node loses its replies or its last ID when it restarts, as if they had only been in its memory.
-    Forget,
+    /// A buggy server loses its replies when it restarts, or a buggy client its last ID, as if they had been in memory.
+    ForgetReplies,
 }
 
 impl Protocol for Rpc {
@@ -117,7 +117,7 @@ impl Protocol for Rpc {
     fn write(disk: &mut Disk, write: &Write) {
         match *write {
             Write::NextId => disk.last_id += 1,
-            Write::Forget => (disk.last_id, disk.replies) = (0, BTreeMap::new()),
+            Write::ForgetReplies => (disk.last_id, disk.replies) = (0, BTreeMap::new()),
             Write::Sell(client, id) => {
                 disk.sold += 1;
                 disk.replies.insert(client, Reply { id, ticket: disk.sold });
@@ -128,7 +128,7 @@ impl Protocol for Rpc {
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         if (config.forgets_in_crash && !fx.disk().replies.is_empty()) || (config.reuses_ids && fx.disk().last_id > 0) {
             fx.rule(if id == SERVER { "answer" } else { "call" });
-            fx.force(Write::Forget);
+            fx.force(Write::ForgetReplies);
         }
         State::default()
     }

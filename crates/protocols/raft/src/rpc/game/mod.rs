@@ -95,7 +95,7 @@ impl Playable for Rpc {
                     (false, _) => Remark::refuses(SERVER, "retry", text!("rpc-board-says-known", id)),
                 },
                 TraceEvent::Fired { node, .. } => Remark::says(node, "retry", text!("rpc-board-says-again")),
-                TraceEvent::Wrote { node: SERVER, write: Write::Forget, .. } => {
+                TraceEvent::Wrote { node: SERVER, write: Write::ForgetReplies, .. } => {
                     Remark::says(SERVER, "save", text!("rpc-board-says-forgotten"))
                 }
                 _ => return None,
