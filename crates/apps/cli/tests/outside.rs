@@ -440,6 +440,24 @@ fn a_replaced_lesson_does_not_start_with_the_first_screen_of_the_original() {
 }
 
 #[test]
+fn a_site_has_each_game_compiled_from_the_copy_that_it_publishes() {
+    let folder = site_folder();
+    folder.run("lesson new game", 0);
+    folder.write("built/lessons/my-lesson/lesson.json", "{}");
+    folder.write("built/lessons/my-lesson/en.bin", "the game that this lesson with a clock replaces");
+    for (flag, is_for_students) in [(" --with-solutions", false), ("", true)] {
+        folder.run(&format!("site out --site built --lessons .{flag}"), 0);
+        let bytes = fs::read(folder.path("out/lessons/game/en.bin")).expect("it's compiled");
+        let game = quorum_lesson::CompiledGame::read(&bytes).expect("the page can read it");
+        assert_eq!(
+            (game.json, game.lesson.student_copy),
+            (folder.read("out/lessons/game/lesson.json"), is_for_students)
+        );
+        assert!(!folder.path("out/lessons/my-lesson/en.bin").exists());
+    }
+}
+
+#[test]
 fn a_reload_shows_a_changed_lesson() {
     let folder = site_folder();
     let args = "serve --port 0 --site built --lessons my-lesson".split(' ');

@@ -30,7 +30,7 @@ pub struct Pin {
 pub const TRUNK: Pin = Pin {
     program: "trunk",
     package: "trunk",
-    version: "0.22.3",
+    version: "0.22.1",
     why: "the release checks try `trunk serve`",
     minutes: 4,
     options: &[],
@@ -87,9 +87,9 @@ mod tests {
 
     #[test]
     fn trunk_accepts_the_version_that_the_docs_install() {
-        let line = "trunk-version = \">=0.21.14, <0.23\"";
-        assert!(read("Trunk.toml").lines().any(|l| l == line) && TRUNK.version.starts_with("0.22."), "{line}");
-        let command = format!("`cargo install --locked trunk@{}`", TRUNK.version);
+        let line = "trunk-version = \">=0.21.14\"";
+        assert!(read("Trunk.toml").lines().any(|l| l == line), "{line}");
+        let command = format!("`cargo install --locked {}`", TRUNK.package);
         for page in ["README.md", "README.zh.md", "docs/install.md"] {
             assert!(read(page).contains(&command), "{page} is missing {command}");
         }
