@@ -287,6 +287,27 @@ async function game(page, id) {
   }
 }
 
+// Plays a level at a learner's pace, and counts the frames while its letters fly and its win is staged.
+async function boardFrames(page, id, step) {
+  await page.setViewport({ width: 1440, height: 900 });
+  await page.goto(`${site}lessons/${id}/?step=${step}&lecture`);
+  await page.waitForSelector(`[data-step=${step}] .game-view:not([data-busy])`);
+  const gaps = await page.evaluate(async () => {
+    const all = [];
+    while (!document.querySelector(".alarm")) {
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+      for (let last = await new Promise(requestAnimationFrame), end = last + 1500; last < end;) {
+        const now = await new Promise(requestAnimationFrame);
+        all.push(now - last);
+        last = now;
+      }
+    }
+    return all;
+  });
+  const perSecond = 1000 * gaps.length / gaps.reduce((sum, gap) => sum + gap, 0);
+  console.log(`\n${step} in ${id}: ${perSecond.toFixed(0)} frames per second, and 95% of them within ${quantile(gaps, 0.95).toFixed(1)} ms`);
+}
+
 async function practice(page, id) {
   await page.goto(`${site}lessons/${id}/?practice`);
   await page.waitForSelector(".game-view:not([data-busy])");
@@ -315,6 +336,8 @@ const levelsOf = id => readJson(`lessons/${id}/lesson.json`).steps.flatMap(step 
 for (const id of lessonIds.filter(id => levelsOf(id).length)) {
   await inBrowser(page => (levelsOf(id).some(level => level.generator) ? practice : game)(page, id));
 }
+await inBrowser(page => boardFrames(page, "invent-raft", "figure-8"));
+await inBrowser(page => boardFrames(page, "invent-paxos", "close-race"));
 await load("");
 await load(firstLesson);
 await load(otherLesson);

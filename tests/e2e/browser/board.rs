@@ -74,6 +74,12 @@ fn a_level_is_won_on_the_picture_and_repaired_against_the_gremlin(page: &Page) {
     page.read(".callout", "Bob: “So it’s sushi!”");
     page.see_no(".repair");
     page.must_be_accessible("a win");
+    page.click("[data-action=next-moment]");
+    page.see_no(".alarm");
+    page.read(".gameboard [role=status]", "pizza");
+    page.must_be_accessible("a win's first moment");
+    page.click("[data-action=previous-moment]");
+    page.read(".broken .alarm", "Two dinners");
     page.reload();
     page.click("[data-action=repair]");
     page.must_be_accessible("a repair");

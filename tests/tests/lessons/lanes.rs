@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_game::{Arena, Press, Solution, frame::Frame, trace::Trace};
 use quorum_kernel::digest;
-use quorum_lanes::{Action, Mode, Piece, ROOMS, Rect, Size, Subject, faults, layout, picture_key};
+use quorum_lanes::{Action, Focus, Mode, Piece, ROOMS, Rect, Size, Subject, close_ups, faults, layout, picture_key};
 use quorum_lesson::{Lesson, prose::Prose};
 use quorum_text::{Catalog, Direction, set_language, with_names};
 
@@ -45,9 +45,24 @@ impl Position {
     }
 
     fn layout(&self, arena: &dyn Arena, rule: Option<&str>, room: Size) -> Piece {
-        let mode = if self.traces[0].is_won { Mode::Explaining(rule) } else { Mode::Playing };
-        layout(&Subject::new(&self.frame, &self.traces, arena.peaks(), mode), room)
+        self.layout_of(Focus::Run, arena, rule, room)
     }
+
+    fn layout_of(&self, focus: Focus, arena: &dyn Arena, rule: Option<&str>, room: Size) -> Piece {
+        let mode = if self.traces[0].is_won { Mode::Explaining(rule) } else { Mode::Playing };
+        layout(&Subject { focus: Some(focus), ..Subject::new(&self.frame, &self.traces, arena.peaks(), mode) }, room)
+    }
+
+    /// The layouts of a win's moments.
+    fn close_ups(&self, arena: &dyn Arena, rule: Option<&str>, room: Size) -> Vec<Piece> {
+        let mode = if self.traces[0].is_won { Mode::Explaining(rule) } else { Mode::Playing };
+        let moments = close_ups(&Subject::new(&self.frame, &self.traces, arena.peaks(), mode));
+        moments.into_iter().map(|focus| self.layout_of(focus, arena, rule, room)).collect()
+    }
+}
+
+fn keyed<'a>(layout: &'a Piece, key: &str) -> Option<(Rect, &'a Piece)> {
+    layout.all().into_iter().find(|(_, piece)| piece.key.as_deref() == Some(key))
 }
 
 fn along(arena: &dyn Arena, moves: &[String]) -> Vec<Position> {
@@ -123,6 +138,15 @@ fn fit(runs: impl Fn(&dyn Arena) -> Vec<Vec<String>>) -> [Tally; 4] {
                 for (index, (Position { frame, traces }, layout)) in run.iter().zip(&layouts).enumerate() {
                     let wrong = faults(layout, frame, room);
                     found.extend(wrong.into_iter().take(1).map(|fault| format!("{name}, {} px: {fault}", room.width)));
+                    for close_up in run[index].close_ups(arena, rule, room) {
+                        let place = |layout| keyed(layout, "place").map(|(area, _)| area);
+                        let mut wrong = faults(&close_up, frame, room);
+                        wrong.extend((count(&close_up, "callout") != 1).then(|| "it has no caption".to_owned()));
+                        wrong.extend((place(&close_up) != place(layout)).then(|| "the cast has moved".to_owned()));
+                        found.extend(
+                            wrong.first().map(|fault| format!("{name}, {} px, a close-up: {fault}", room.width)),
+                        );
+                    }
                     let (before, now) = (button_areas(&layouts[index.saturating_sub(1)]), button_areas(layout));
                     let is_drawn = |node| layout.all().iter().any(|it| it.1.key == Some(format!("{node}")));
                     let speaks = !traces[0].is_won && frame.remarks.iter().any(|remark| is_drawn(remark.node));
@@ -192,6 +216,33 @@ fn on_a_phone_figure_8s_captions_are_in_the_order_of_time() {
     let layout = in_language(&lesson("invent-raft"), "figure-8", "en", || win.layout(&*arena, Some("commit"), PHONE));
     let tops = Vec::from_iter(layout.all().into_iter().filter(|it| it.1.has("callout")).map(|(area, _)| area.y));
     assert!(tops.len() >= 3 && tops.is_sorted(), "{tops:?}");
+}
+
+#[test]
+fn stepping_through_figure_8_shows_each_moment_with_what_the_cast_held_then() {
+    let (game, board) = game("invent-raft");
+    let (index, _) = levels(&game).find(|(_, level)| level.id == "figure-8").expect("it's there");
+    let arena = game.arena(board, index).expect("a level");
+    let win = Position::after(&*arena, &solution(&*arena));
+    let close_ups =
+        in_language(&lesson("invent-raft"), "figure-8", "en", || win.close_ups(&*arena, Some("commit"), PHONE));
+    let has = |layout: &Piece, key: &str, words: &str| keyed(layout, key).is_some_and(|it| it.1.text().contains(words));
+    let state = |it: &Piece| {
+        [has(it, "c1", "seat 1"), has(it, "n1", "term 2"), has(it, "c2", "seat 1"), count(it, "alarm") > 0]
+    };
+    let (sold, overwritten) = ([true, false, false, false], [true, true, false, false]);
+    assert_eq!(Vec::from_iter(close_ups.iter().map(state)), [sold, sold, overwritten, [true; 4]]);
+    for (close_up, words) in close_ups.iter().zip(["Copied", "Vote for me!", "Copy seat 1", "Copied"]) {
+        let stands_out = |(_, it): &(Rect, &Piece)| it.has("tag") && !it.has("pale") && it.text().contains(words);
+        assert!(close_up.all().iter().any(stands_out), "{words}");
+    }
+}
+
+#[test]
+fn a_race_in_paxos_is_explained_by_an_answer_and_the_older_vote_that_makes_it_untrue() {
+    let captions = captions("invent-paxos", "close-race", &[], LAPTOP);
+    let place = |words: &str| captions.iter().position(|it| it == words).expect(words);
+    assert!(place("Lima: “I haven’t voted.”") < place("Lima: “I vote pizza.”"));
 }
 
 #[test]

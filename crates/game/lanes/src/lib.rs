@@ -14,6 +14,7 @@ macro_rules! t {
 mod board;
 mod buttons;
 mod cast;
+mod close_up;
 mod damage;
 mod events;
 mod faults;
@@ -36,10 +37,10 @@ mod timeline;
 mod tokens;
 mod world;
 
-pub use board::{WIDE, layout};
+pub use board::{WIDE, close_ups, layout};
 pub use faults::{ROOMS, faults, misfit};
 pub use geometry::{Rect, Size};
 pub use measure::Font;
-pub use piece::{Action, Color, Content, Expression, Figure, Piece, Stroke};
+pub use piece::{Action, Color, Content, Expression, Figure, Focus, Piece, Stroke};
 pub use story::{attack, operation};
 pub use subject::{Mode, Subject, own_picture, picture_key};

@@ -20,6 +20,8 @@ pub const MOMENTS_MAX: usize = 4;
 pub struct Moment {
     /// Its index in the trace.
     pub step: usize,
+    /// Its number among the moments, from 1.
+    pub number: i32,
     /// What happens there, in one sentence.
     pub caption: String,
     /// Whether it's the mistake, and not one of its conditions or results.
@@ -46,10 +48,14 @@ pub fn moments(trace: &Trace, events: &[Event<'_>], rule: Option<&str>, count: u
     }
     chosen[..].compact_sort_by_key(|step| *step);
     let uses_rule = |step: &&usize| events[**step].remark(rule).is_some_and(|remark| Some(&*remark.rule) == rule);
-    let uses = Vec::from_iter(chosen.iter().filter(uses_rule).copied());
-    let is_mistake = |step: usize| uses.contains(&step) || uses.is_empty() && step == fatal;
+    let mut mistakes = Vec::from_iter(chosen.iter().filter(uses_rule).copied());
+    if mistakes.is_empty() {
+        mistakes.push(chosen.iter().copied().find(|step| overrules(events, *step)).unwrap_or(fatal));
+    }
+    let is_mistake = |step: usize| mistakes.contains(&step);
     let caption = |step: usize| authors[step].clone().unwrap_or_else(|| caption(&events[step], rule));
-    chosen.iter().map(|&step| Moment { step, caption: caption(step), is_mistake: is_mistake(step) }).collect()
+    let moment = |(number, &step)| Moment { step, number, caption: caption(step), is_mistake: is_mistake(step) };
+    (1..).zip(&chosen).map(moment).collect()
 }
 
 /// For each step, the caption that the lesson has for its move. If a move is repeated, only the last one gets it.
@@ -122,25 +128,41 @@ fn interest(trace: &Trace, events: &[Event<'_>], index: usize, rule: Option<&str
         Some(Change::Cell(_, false)) => 2,
         None => 0,
     };
-    // An answer that its sender's next step makes untrue is the heart of many races.
-    let asker = |event: &Event<'_>| event.letter.map(|letter| letter.from);
-    let next = events[index + 1..].iter().find(|later| later.node == event.node && later.change.is_some());
-    let goes_stale = event.change.is_none()
-        && remark.is_some_and(|remark| !remark.is_refusal)
-        && next.is_some_and(|later| asker(event).zip(asker(later)).is_some_and(|(first, second)| first != second));
+    let breaks_order = overruling(events, index).is_some() || overrules(events, index);
     let crowns = |later: &Event<'_>| {
         later.change == Some(Change::Crown) && later.letter.is_some_and(|it| it.cause == Some(index))
     };
     let has_reasons = remark.is_some_and(|remark| remark.words.args.len() >= 3);
     let score = 1
         + i32::from(has_reasons)
-        + 3 * i32::from(goes_stale)
+        + 3 * i32::from(undoing(events, index).is_some())
+        + 4 * i32::from(breaks_order)
         + i32::from(event.step.is_move && event.letter.is_some() && remark.is_some())
         + i32::from(remark.is_some())
         + 5 * i32::from(remark.is_some_and(|remark| Some(&*remark.rule) == rule))
         + 5 * i32::from(is_fault(event))
         + change.max(4 * i32::from(later().any(promises))).max(3 * i32::from(later().any(crowns)));
     if index < trace.start { (score - 4).max(1) } else { score }
+}
+
+/// The step that makes a node's answer untrue, if that's its next change and somebody else's doing. Many races are about that.
+fn undoing(events: &[Event<'_>], index: usize) -> Option<usize> {
+    let event = &events[index];
+    let is_answer = event.change.is_none() && event.remark(None).is_some_and(|remark| !remark.is_refusal);
+    let asker = event.letter.filter(|_| is_answer)?.from;
+    let next =
+        (index + 1..events.len()).find(|later| events[*later].node == event.node && events[*later].change.is_some())?;
+    (events[next].letter?.from != asker).then_some(next)
+}
+
+/// The same if that step belongs to an older round than the answer, which should have shut it out.
+fn overruling(events: &[Event<'_>], index: usize) -> Option<usize> {
+    let era = |step: usize| events[step].letter.and_then(|letter| letter.wording.era);
+    undoing(events, index).filter(|later| era(*later).is_some() && era(*later) < era(index))
+}
+
+fn overrules(events: &[Event<'_>], index: usize) -> bool {
+    (0..index).any(|earlier| overruling(events, earlier) == Some(index))
 }
 
 fn caption(event: &Event<'_>, rule: Option<&str>) -> String {

@@ -7,15 +7,14 @@ use quorum_text::say;
 use crate::{
     cast::Seat,
     events::Weight,
-    geometry::{Flow, Point, Rect, Size},
+    geometry::{Flow, Point, Rect, Size, TARGET},
     measure::{Font, SMALL},
     moments::Moment,
     past::{Past, spell, toward},
-    piece::{Color, Piece, Stroke},
+    piece::{Action, Color, Focus, Piece, Stroke},
     space::{REACH, Space},
     subject::first_sentence,
-    timeline::Stop,
-    tokens::era,
+    tokens::{era, picture_of},
 };
 
 /// How long a win stays at each of its moments, in milliseconds.
@@ -26,8 +25,12 @@ const CAPTION_ROW: i32 = 84;
 const SPEAKERS_MAX: usize = 3;
 
 /// A text in boxes of several shapes, from the usual one to a long and a narrow one.
-fn shapes(text: &str, kind: &'static str, flow: Flow, width_max: i32) -> Vec<Piece> {
-    let (font, small) = flow.pick((Font::hand(15), Font::hand(13)), (Font::hand(13), SMALL));
+fn shapes(text: &str, kind: &'static str, past: &Past<'_>, width_max: i32) -> Vec<Piece> {
+    let flow = past.plan.flow;
+    let (font, small) = match past.is_close_up {
+        true => flow.pick((Font::hand(19), Font::hand(15)), (Font::hand(14), Font::hand(13))),
+        false => flow.pick((Font::hand(15), Font::hand(13)), (Font::hand(13), SMALL)),
+    };
     let ways = [(font, 220), (font, 340), (font, 150), (small, 170), (small, 420), (small, 110)];
     let shape = |(font, width): (Font, i32)| {
         Piece::words(text, font, width.min(width_max - 18)).padded(kind, (8, flow.pick(4, 2)))
@@ -82,8 +85,7 @@ impl Notes {
             let all = Vec::from_iter(of(node).map(|remark| say(&remark.words))).join(" ");
             let best =
                 of(node).max_by_key(|remark| remark.is_refusal).map(|remark| say(&remark.words)).unwrap_or_default();
-            let mut put =
-                |words: &String| space.put_near(shapes(words, "bubble", past.plan.flow, width), figure.center(), 400);
+            let mut put = |words: &String| space.put_near(shapes(words, "bubble", past, width), figure.center(), 400);
             let Some(bubble) = put(&all).or_else(|| put(&best)) else { continue };
             let said_at = past.events.iter().rposition(|event| event.step.remarks.iter().any(|it| it.node == node));
             let (key, delay) = (format!("{node} {all}"), said_at.and_then(|step| past.timeline.delay_after(step)));
@@ -103,33 +105,32 @@ impl Notes {
     }
 
     /// Circles each of a win's moments in turn, and says what happens there. The first one comes after `delay`.
-    pub fn add_moments(
-        &mut self,
-        past: &Past<'_>,
-        moments: &[Moment],
-        space: &mut Space,
-        width: i32,
-        delay: Option<i32>,
-    ) {
+    pub fn add_moments(&mut self, past: &Past<'_>, space: &mut Space, width: i32, delay: Option<i32>) {
         let spot = |moment: &Moment| past.spot(past.timeline.stop(moment.step)?);
-        let spotted = Vec::from_iter(moments.iter().filter_map(|moment| Some((moment, spot(moment)?))));
-        let size = Size::square(past.plan.flow.pick(48, 36));
-        spotted.iter().for_each(|(_, spot)| space.keep(Rect::around(*spot, size).grown(past.plan.flow.pick(10, 5))));
-        for (number, (moment, spot)) in (1..).zip(spotted) {
-            let (key, delay) = (format!("moment {}", moment.step), delay.map(|delay| delay + (number - 1) * MOMENT_MS));
+        let spotted = Vec::from_iter(past.moments.iter().filter_map(|moment| Some((moment, spot(moment)?))));
+        let size = Size::square(past.plan.flow.pick(48, TARGET));
+        spotted.iter().for_each(|(_, spot)| space.keep(Rect::around(*spot, size).grown(past.plan.flow.pick(10, 3))));
+        // Only a phone's whole run lacks the room for both the captions and the words on their arrows.
+        if past.is_close_up || past.plan.flow == Flow::Right {
+            self.add_tags(past, space, |step| past.is_moment(step));
+        }
+        for (nth, (moment, spot)) in (0..).zip(spotted) {
+            let (key, delay) = (format!("moment {}", moment.step), delay.map(|delay| delay + nth * MOMENT_MS));
             let blame = if moment.is_mistake { "refusal" } else { "speech" };
-            let count = Piece::line(&number.to_string(), SMALL).centered_in("count", Size::square(18)).class("sticker");
-            self.pieces.push(
-                Piece::group(size, vec![count])
-                    .class("circle")
-                    .class(blame)
-                    .around(spot)
-                    .keyed(format!("{key} circle"))
-                    .after(delay),
-            );
-            let shapes = shapes(&moment.caption, "callout", past.plan.flow, width);
+            let number = moment.number.to_string();
+            let count = Piece::line(&number, SMALL).centered_in("count", Size::square(18)).class("sticker");
+            let circle = Piece::group(size, vec![count]).class("circle").class(blame).around(spot).after(delay);
+            let opens = past
+                .subject
+                .focus
+                .filter(|_| !past.is_close_up && past.moments.len() > 1 && past.subject.traces.len() == 1);
+            let action = opens.map(|_| Action::Focus(Focus::Step(moment.step)));
+            let label = opens.map(|_| t!("board-moments-show", number = number));
+            self.pieces.push(Piece { action, label, ..circle }.keyed(format!("{key} circle")));
+            let shapes = shapes(&moment.caption, "callout", past, width);
             // Where time runs down, captions are read from the top. So each stays level with its moment, even over arrows.
-            let row = (past.plan.flow == Flow::Down).then(|| Rect::around(spot, Size::new(2 * width, CAPTION_ROW)));
+            let row = (past.plan.flow == Flow::Down && !past.is_close_up)
+                .then(|| Rect::around(spot, Size::new(2 * width, CAPTION_ROW)));
             let beside = row.and_then(|row| space.put_inside(row, shapes.clone(), spot, 2_000));
             let Some(caption) = beside.or_else(|| space.put_near(shapes, spot, 2_000)) else { continue };
             let rim = toward(spot, caption.area.nearest(spot), size.width / 2);
@@ -144,29 +145,34 @@ impl Notes {
         }
     }
 
-    /// Each arrow's words, as far as there's room. The newest and the most important ones come first.
-    pub fn add_tags(&mut self, past: &Past<'_>, moments: &[Moment], space: &mut Space) {
-        let mut stops = Vec::from_iter(&past.timeline.stops);
-        let is_key = |stop: &Stop| moments.iter().any(|moment| moment.step == stop.step);
-        stops[..].compact_sort_by_key(|stop| (is_key(stop), past.events[stop.step].weight));
+    /// The words on the `wanted` steps' arrows, as far as there's room. The newest and the most important ones come first.
+    pub fn add_tags(&mut self, past: &Past<'_>, space: &mut Space, wanted: impl Fn(usize) -> bool) {
+        let (flow, mut stops) =
+            (past.plan.flow, Vec::from_iter(past.timeline.stops.iter().filter(|it| wanted(it.step))));
+        stops[..].compact_sort_by_key(|stop| (past.stands_out(stop.step), past.events[stop.step].weight));
         for stop in stops.into_iter().rev() {
-            let Some((letter, route)) = past.arrival(stop) else { continue };
+            let key = format!("tag {}", stop.step);
+            let is_placed = self.pieces.iter().any(|piece| piece.key.as_ref() == Some(&key));
+            let Some((letter, route)) = past.arrival(stop).filter(|_| !is_placed) else { continue };
             let words = past.subject.words_on(&letter.wording);
             let round = letter.wording.era.filter(|_| past.plan.unit.is_none() || past.subject.is_formal);
-            let tag = |width: i32| {
-                let parts = [Piece::words(first_sentence(&words), SMALL, width)]
-                    .into_iter()
-                    .chain(round.map(|it| era(it, None)));
-                Piece::row(3, parts).padded("tag", (5, 1)).colored(past.ink(letter))
+            let is_pale = !past.moments.is_empty() && !past.stands_out(stop.step);
+            let tag = |(width, has_cargo): (i32, bool)| {
+                let cargo = letter.wording.things.first().filter(|_| has_cargo).and_then(|id| picture_of(id, 16));
+                let parts = [Piece::words(first_sentence(&words), SMALL, width)].into_iter().chain(cargo);
+                let tag = Piece::row(3, parts.chain(round.map(|it| era(it, None)))).padded("tag", (5, 1));
+                tag.colored(past.ink(letter)).class_if(is_pale, "pale")
             };
-            let points = [50, 40, 60, 30, 70, 20, 80].map(|percent| route.at(percent));
-            let widths = past.plan.flow.pick([110, 64], [170, 80]);
-            let placed = widths
-                .into_iter()
-                .filter(|it| SMALL.narrowest(&words) <= *it)
-                .find_map(|it| space.put_at(tag(it), points, 59));
+            // Between neighbors, an arrow can be shorter than its words. Then they're just before it.
+            let on_it = [50, 40, 60, 30, 70, 20, 80].map(|percent| route.at(percent));
+            let (dx, dy) = flow.point(-12, 0);
+            let points = || on_it.into_iter().chain(on_it.map(|(x, y)| (x + dx, y + dy)));
+            let (long, short) = flow.pick((110, 64), (170, 80));
+            let shapes = [(long, !is_pale), (long, false), (short, false)].into_iter();
+            let mut shapes = shapes.filter(|(width, _)| SMALL.narrowest(&words) <= *width);
+            let placed = shapes.find_map(|shape| space.put_at(tag(shape), points(), 59));
             let delay = stop.delay.map(|delay| delay + past.timeline.flight);
-            self.pieces.extend(placed.map(|tag| tag.keyed(format!("tag {}", stop.step)).after(delay)));
+            self.pieces.extend(placed.map(|tag| tag.keyed(key).after(delay)));
         }
     }
 

@@ -12,6 +12,7 @@ use crate::{
     events::{Change, Event, Weight},
     geometry::{Point, Rect, Size, TARGET},
     measure::SMALL,
+    moments::Moment,
     piece::{Action, Color, Content, Piece, Stroke},
     plan::{Lane, Plan},
     subject::{Mode, Subject},
@@ -24,6 +25,10 @@ pub struct Past<'a> {
     pub plan: &'a Plan,
     pub trace: &'a Trace,
     pub events: &'a [Event<'a>],
+    /// The moments that are circled.
+    pub moments: &'a [Moment],
+    /// Whether only one of a win's moments is.
+    pub is_close_up: bool,
     pub timeline: &'a Timeline,
     /// Where the lanes begin.
     pub edge: i32,
@@ -52,6 +57,11 @@ impl Route {
     fn path(&self) -> String {
         let ([a, b, c], [d, e, f, g]) = (self.aside.map(spell), self.crossing.map(spell));
         format!("M{}C{a} {b} {c}L{d}C{e} {f} {g}", spell(self.start))
+    }
+
+    /// The part that passes other lanes. A gap around it shows that it doesn't meet them.
+    fn middle(&self) -> String {
+        format!("M{}", [22, 34, 46, 58, 70, 82].map(|percent| spell(self.at(percent))).join("L"))
     }
 
     fn head(&self) -> String {
@@ -229,8 +239,20 @@ impl Past<'_> {
         )
     }
 
-    /// A stop's lines. They're pale unless it `stands_out`.
-    pub fn lines(&self, stop: &Stop, stands_out: bool) -> Vec<Stroke> {
+    pub fn is_moment(&self, step: usize) -> bool {
+        self.moments.iter().any(|moment| moment.step == step)
+    }
+
+    /// The other steps are pale. In a win, only the letters that lead to its moments and away from them stand out.
+    pub fn stands_out(&self, step: usize) -> bool {
+        let event = &self.events[step];
+        if self.moments.is_empty() {
+            return step >= self.trace.start && event.weight >= Weight::Remark;
+        }
+        self.is_moment(step) || event.letter.and_then(|letter| letter.cause).is_some_and(|cause| self.is_moment(cause))
+    }
+
+    pub fn lines(&self, stop: &Stop) -> Vec<Stroke> {
         let (event, flow) = (&self.events[stop.step], self.plan.flow);
         let across = |kind, (first, last): (i32, i32)| {
             let path = format!("M{}L{}", spell(flow.point(stop.at, first)), spell(flow.point(stop.at, last)));
@@ -244,7 +266,7 @@ impl Past<'_> {
             };
         };
         let stroke = |kind, path, delay| {
-            let kinds = vec![kind, if stands_out { "bold" } else { "pale" }];
+            let kinds = vec![kind, if self.stands_out(stop.step) { "bold" } else { "pale" }];
             Stroke { kinds, delay, ..Stroke::new(format!("{kind} {serial}"), kind, self.ink(letter), path) }
         };
         let cargo = stop.delay.map(|_| {
@@ -253,7 +275,8 @@ impl Past<'_> {
         });
         let arrow = Stroke { cargo, ..stroke("arrow", route.path(), stop.delay) };
         let head = (event.step.verb != Verb::Drop).then(|| stroke("tip", route.head(), self.arrives(stop)));
-        [arrow, Stroke { delay: stop.delay, ..self.origin(serial, &route) }].into_iter().chain(head).collect()
+        let origin = Stroke { delay: stop.delay, ..self.origin(serial, &route) };
+        [stroke("bridge", route.middle(), stop.delay), arrow, origin].into_iter().chain(head).collect()
     }
 
     fn breadth(&self) -> (i32, i32) {

@@ -115,6 +115,17 @@ pub enum Action {
     Press(Press, usize),
     /// It opens a card with what has no room on the board.
     Unfold(Box<Piece>),
+    /// It shows another part of a win.
+    Focus(Focus),
+}
+
+/// The part of a win that's on the board.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Focus {
+    /// All of it.
+    Run,
+    /// The moment at the step with this index.
+    Step(usize),
 }
 
 /// A line on the board.

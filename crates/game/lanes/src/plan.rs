@@ -123,7 +123,7 @@ impl Plan {
 }
 
 /// The first person, the servers, and the other people. On a crowded board, a person who has no part in the level is left out.
-fn cast<'a>(subject: &Subject<'a>) -> Vec<&'a SeatPeak> {
+pub fn cast<'a>(subject: &Subject<'a>) -> Vec<&'a SeatPeak> {
     let Table { people, columns, .. } = &subject.frame.table;
     let sends =
         |node| subject.traces.iter().flat_map(|trace| &trace.letters).any(|it| it.from == node && it.to != node);

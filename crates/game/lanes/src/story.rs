@@ -1,13 +1,10 @@
 //! A run that's over, for a sheet or a figure. Its traces are all that it takes.
 
-use quorum_game::{
-    frame::{Frame, Place, Verb},
-    peaks::Peaks,
-    trace::Trace,
-};
+use quorum_game::{frame::Frame, peaks::Peaks, trace::Trace};
 
 use crate::{
     board::layout,
+    close_up::frame_after,
     geometry::Size,
     piece::Piece,
     subject::{Mode, Subject},
@@ -35,39 +32,7 @@ fn story(traces: &[Trace], mode: Mode<'_>, room: Size) -> Piece {
     layout(&Subject { is_formal: mode == Mode::Looking, ..Subject::new(&frame, traces, &peaks, mode) }, room)
 }
 
-/// The board after the last step, without the letters that still wait.
 fn last_frame(traces: &[Trace]) -> Option<Frame> {
     let (trace, others) = traces.split_first()?;
-    let (mut down, mut frozen, mut cuts) = (Vec::new(), Vec::new(), Vec::new());
-    for step in &trace.steps {
-        match (step.verb, &step.place) {
-            (Verb::Crash | Verb::Interrupt, Place::Node(node)) => down.push(*node),
-            (Verb::Restart, Place::Node(node)) => down.retain(|other| other != node),
-            (Verb::Freeze, Place::Node(node)) => frozen.push(*node),
-            (Verb::Thaw, Place::Node(node)) => frozen.retain(|other| other != node),
-            (Verb::Cut, Place::Link(a, b)) if !cuts.contains(&(*a, *b)) => cuts.push((*a, *b)),
-            (Verb::Heal, Place::Link(a, b)) => cuts.retain(|other| *other != (*a, *b)),
-            _ => {}
-        }
-    }
-    let (table, steps) = (trace.table_after(trace.steps.len()).clone(), trace.steps.len());
-    let (letters, moves, buttons, budgets, quiet_ticks, clocks, last_move, remarks, details) = Default::default();
-    let twin = last_frame(others).map(Box::new);
-    Some(Frame {
-        table,
-        letters,
-        moves,
-        buttons,
-        budgets,
-        quiet_ticks,
-        down,
-        frozen,
-        cuts,
-        clocks,
-        last_move,
-        steps,
-        remarks,
-        details,
-        twin,
-    })
+    Some(Frame { twin: last_frame(others).map(Box::new), ..frame_after(trace, trace.steps.len()) })
 }

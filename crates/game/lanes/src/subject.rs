@@ -9,7 +9,7 @@ use quorum_game::{
 use quorum_kernel::NodeId;
 use quorum_text::{own_name, say};
 
-use crate::piece::Color;
+use crate::piece::{Color, Focus};
 
 /// One moment of a run, and what the reader can do with it.
 #[derive(Clone, Copy)]
@@ -22,6 +22,8 @@ pub struct Subject<'a> {
     pub peaks: &'a Peaks,
     /// What the reader is doing.
     pub mode: Mode<'a>,
+    /// The part of a win that they look at. `None` if they can't step through it.
+    pub focus: Option<Focus>,
     /// How many steps were on the board before. The others are animated.
     pub seen: usize,
     /// The label of the move that glows.
@@ -54,8 +56,8 @@ pub enum Mode<'a> {
 impl<'a> Subject<'a> {
     /// A moment without animation, hints or details.
     pub fn new(frame: &'a Frame, traces: &'a [Trace], peaks: &'a Peaks, mode: Mode<'a>) -> Self {
-        let (hinted, blocker) = (None, None);
-        Self { frame, traces, peaks, mode, seen: usize::MAX, hinted, blocker, is_formal: false, has_details: false }
+        let (focus, seen, hinted, blocker) = (None, usize::MAX, None, None);
+        Self { frame, traces, peaks, mode, focus, seen, hinted, blocker, is_formal: false, has_details: false }
     }
 
     pub(crate) fn has_moves(&self) -> bool {

@@ -22,6 +22,15 @@ pub struct Stop {
     pub delay: Option<i32>,
 }
 
+/// What the past is about.
+#[derive(Clone, Copy)]
+pub enum Telling<'a> {
+    /// The run so far. A win has these moments.
+    Run(&'a [Moment]),
+    /// The moment at this step.
+    CloseUp(usize),
+}
+
 pub struct Timeline {
     pub stops: Vec<Stop>,
     /// Where the first stop begins.
@@ -33,11 +42,17 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// Fills the room between two places. The `moments` always stay. Steps after the `seen` ones are new.
-    pub fn new(events: &[Event<'_>], moments: &[Moment], flow: Flow, (first, last): (i32, i32), seen: usize) -> Self {
-        let is_key = |step: usize| moments.iter().any(|moment| moment.step == step);
-        let is_win = !moments.is_empty();
+    /// Fills the room between two places. Moments always stay. Steps after the `seen` ones are new.
+    pub fn new(events: &[Event<'_>], telling: Telling<'_>, flow: Flow, (first, last): (i32, i32), seen: usize) -> Self {
+        let is_key = |step: usize| match telling {
+            Telling::Run(moments) => moments.iter().any(|moment| moment.step == step),
+            Telling::CloseUp(own) => own == step,
+        };
+        let (is_win, is_close_up) = (!matches!(telling, Telling::Run([])), matches!(telling, Telling::CloseUp(_)));
         let wished = |step: usize, zoom: i32| match events[step].weight {
+            // In a close-up, each arrow has room for its words.
+            _ if is_close_up && is_key(step) => flow.pick(150, 72).min(last - first),
+            _ if is_close_up && events[step].letter.is_some() => flow.pick(76, 36),
             _ if is_key(step) => flow.pick(80, 48) * zoom.max(75) / 100,
             // A move's stretch is a button, except in a win.
             Weight::Move if events[step].letter.is_some() && !is_win => (flow.pick(80, 0) * zoom / 100).max(TARGET),
@@ -66,9 +81,11 @@ impl Timeline {
         let (mut steps, span) = (with(least), |step: usize| zoomed(step, zoom));
         let total = |steps: &[usize]| steps.iter().map(|step| span(*step)).sum::<i32>();
         let oldest = steps.first().copied();
-        // A win keeps what matters most. While the learner plays, the newest steps stay.
-        if is_win {
-            steps[..].compact_sort_by_key(|step| rank(events, *step, is_key));
+        match telling {
+            // While the learner plays, the newest steps stay.
+            Telling::Run([]) => {}
+            Telling::Run(_) => steps[..].compact_sort_by_key(|step| rank(events, *step, is_key)),
+            Telling::CloseUp(own) => steps[..].compact_sort_by_key(|step| usize::MAX - step.abs_diff(own)),
         }
         let mut left = room;
         let fitting = steps.iter().rev().take_while(|step| {

@@ -9,8 +9,9 @@ use quorum_game::{
 use crate::{
     buttons::GAP,
     cast::{Seat, bands},
+    close_up::CloseUp,
     damage,
-    events::{Event, Weight},
+    events::Event,
     geometry::{Flow, Rect, Size, most},
     measure::Font,
     moments::{MOMENTS_MAX, Moment, moments},
@@ -22,7 +23,7 @@ use crate::{
     ring,
     space::Space,
     subject::{Mode, Subject},
-    timeline::Timeline,
+    timeline::{Telling, Timeline},
 };
 
 /// How many waiting letters can all have a thread. With more, only the newest ones do.
@@ -30,32 +31,47 @@ const THREADS_MAX: usize = 4;
 
 /// A world in this room, or in the least that it needs.
 pub fn world(subject: &Subject<'_>, trace: &Trace, flow: Flow, room: Size) -> Piece {
-    let table = &subject.frame.table;
-    let has_stage = table.alarm.is_some() && !subject.has_moves();
-    let plan = Plan::new(subject, flow, room, if has_stage { flow.pick(210, 54) } else { 0 });
+    let plan = Plan::new(subject, flow, room, if has_stage(subject) { flow.pick(210, 54) } else { 0 });
+    match CloseUp::of(subject, trace) {
+        Some(CloseUp { moment, frame, seen }) => {
+            draw(&Subject { frame: &frame, seen, ..*subject }, trace, &plan, room, Some(moment))
+        }
+        None => draw(subject, trace, &plan, room, None),
+    }
+}
+
+fn has_stage(subject: &Subject<'_>) -> bool {
+    subject.frame.table.alarm.is_some() && !subject.has_moves()
+}
+
+fn draw(subject: &Subject<'_>, trace: &Trace, plan: &Plan, room: Size, close_up: Option<Moment>) -> Piece {
+    let (table, flow, is_close_up) = (&subject.frame.table, plan.flow, close_up.is_some());
     let across = flow.across(room).max(plan.lanes.last().map_or(0, |lane| lane.edges.1));
     let size = flow.size(plan.length, across);
     let mut space = Space::new(Rect::new((0, 0), size));
 
-    let (letters, waiting) = letters(subject, trace, &plan);
+    let (letters, waiting) = letters(subject, trace, plan);
     let present = letters.iter().map(|it| flow.pick(it.area.x, it.area.y)).min().unwrap_or(plan.cuts);
     let ring = table.ring.as_ref().and_then(|it| ring::small(it, flow, flow.size(present, across)));
     let edge = ring.as_ref().map_or(0, |ring| flow.along(ring.size()) + GAP);
     let events = Event::all(trace, subject.frame.steps, &Vec::from_iter(plan.lanes.iter().map(|lane| lane.node)));
     let span = (edge + flow.pick(24, 6), present - flow.pick(if waiting.is_empty() { 40 } else { 64 }, 20));
     let moments = match subject.mode {
+        _ if let Some(moment) = close_up => vec![moment],
         Mode::Explaining(rule) => {
             moments(trace, &events, rule, (((span.1 - span.0) / flow.pick(110, 48)).max(0) as usize).min(MOMENTS_MAX))
         }
         _ => Vec::new(),
     };
-    let timeline = Timeline::new(&events, &moments, flow, span, subject.seen);
-    let past = Past { subject, plan: &plan, trace, events: &events, timeline: &timeline, edge };
+    let telling = if is_close_up { Telling::CloseUp(moments[0].step) } else { Telling::Run(&moments) };
+    let timeline = Timeline::new(&events, telling, flow, span, subject.seen);
+    let past =
+        Past { subject, plan, trace, events: &events, moments: &moments, is_close_up, timeline: &timeline, edge };
 
     let mut lines = past.lanes();
     lines.extend(threads(&past, &waiting, span.1));
-    lines.extend(timeline.stops.iter().flat_map(|stop| past.lines(stop, stands_out(&past, &moments, stop.step))));
-    let (cut_lines, scissors) = cuts(subject, &plan);
+    lines.extend(timeline.stops.iter().flat_map(|stop| past.lines(stop)));
+    let (cut_lines, scissors) = cuts(subject, plan);
     lines.extend(cut_lines);
     let mut marks = Vec::from_iter(timeline.stops.iter().filter_map(|stop| past.mark(stop)));
     let sent = |piece: Piece| {
@@ -65,16 +81,16 @@ pub fn world(subject: &Subject<'_>, trace: &Trace, flow: Flow, room: Size) -> Pi
         piece.after(cause.and_then(|cause| timeline.delay_after(cause)))
     };
     let mut things = Vec::from_iter(ring.into_iter().chain(scissors).chain(letters.into_iter().map(sent)));
-    let bands = bands(table, &plan);
+    let bands = bands(table, plan);
     // What a node gets appears once the letter that brings it has arrived.
     let arrival = |lane: &Lane| {
         let changed = events.iter().rposition(|event| event.node == Some(lane.node) && event.change.is_some())?;
         timeline.delay_after(changed).filter(|_| changed >= subject.seen)
     };
-    things.extend(plan.lanes.iter().map(|lane| Seat::new(subject, &plan, lane).draw().after(arrival(lane))));
+    things.extend(plan.lanes.iter().map(|lane| Seat::new(subject, plan, lane).draw().after(arrival(lane))));
 
     let arrived = (subject.seen < events.len()).then(|| timeline.delay_after(events.len()).unwrap_or(0));
-    if has_stage {
+    if has_stage(subject) {
         let stage = flow.rect((plan.end, plan.length), (0, across));
         let delay = arrived.map(|delay| delay + moments.len() as i32 * MOMENT_MS);
         things.push(
@@ -82,7 +98,7 @@ pub fn world(subject: &Subject<'_>, trace: &Trace, flow: Flow, room: Size) -> Pi
         );
     }
     take_room(&mut space, &past, &marks, things.iter().chain(&bands));
-    let notes = notes(&past, &moments, &mut space, size, arrived);
+    let notes = notes(&past, &mut space, size, arrived);
     uncover(&notes.pieces, &mut marks, &mut things);
 
     let strokes = |key: &str, strokes| {
@@ -90,7 +106,7 @@ pub fn world(subject: &Subject<'_>, trace: &Trace, flow: Flow, room: Size) -> Pi
             .keyed(key.to_owned())
     };
     let has_coins = table.columns.iter().flat_map(|it| &it.exhibits).any(|it| matches!(it, Exhibit::Coins { .. }));
-    let mut parts = vec![floor(&plan, across).class_if(has_coins, "bank")];
+    let mut parts = vec![floor(plan, across).class_if(has_coins, "bank")];
     parts.extend(
         backstory(&past, across)
             .into_iter()
@@ -102,13 +118,6 @@ pub fn world(subject: &Subject<'_>, trace: &Trace, flow: Flow, room: Size) -> Pi
     parts.push(strokes("tails", notes.tails));
     parts.extend(notes.pieces);
     Piece::group(size, parts).class("world").class_if(table.alarm.is_some(), "broken")
-}
-
-/// In a win, everything else steps back from its moments.
-fn stands_out(past: &Past<'_>, moments: &[Moment], step: usize) -> bool {
-    let weight = past.events[step].weight;
-    let least = if moments.is_empty() { Weight::Remark } else { Weight::Move };
-    step >= past.trace.start && weight >= least || moments.iter().any(|moment| moment.step == step)
 }
 
 /// A waiting letter's serial number, and the point where its thread ends.
@@ -208,7 +217,7 @@ fn take_room<'a>(space: &mut Space, past: &Past<'_>, marks: &[Piece], things: im
     past.plan.lanes.iter().for_each(|it| space.spare(lane(it), past.plan.flow.pick(8, 2)));
 }
 
-fn notes(past: &Past<'_>, moments: &[Moment], space: &mut Space, size: Size, arrived: Option<i32>) -> Notes {
+fn notes(past: &Past<'_>, space: &mut Space, size: Size, arrived: Option<i32>) -> Notes {
     let (mut notes, subject, flow) = (Notes::default(), past.subject, past.plan.flow);
     if subject.has_moves() {
         let stamp = damage::stamp(&subject.frame.table, Size::new(size.width.min(300), 44));
@@ -217,10 +226,10 @@ fn notes(past: &Past<'_>, moments: &[Moment], space: &mut Space, size: Size, arr
         }));
     }
     match subject.mode {
-        Mode::Explaining(_) => notes.add_moments(past, moments, space, size.width, arrived),
+        Mode::Explaining(_) => notes.add_moments(past, space, size.width, arrived),
         _ => notes.add_bubbles(past, space, size.width),
     }
-    notes.add_tags(past, moments, space);
+    notes.add_tags(past, space, |_| true);
     let has_begun = past.events.last().is_some_and(|event| event.step.move_number > 0);
     let first = subject.frame.letters.iter().find(|it| subject.offers_on(it).iter().any(|it| it.verb == Verb::Deliver));
     if let Some(lane) =
@@ -231,7 +240,7 @@ fn notes(past: &Past<'_>, moments: &[Moment], space: &mut Space, size: Size, arr
         let letter = flow.point(past.plan.cuts - flow.along(lane.stationery.size()) / 2, lane.middle());
         notes.pieces.extend(space.put_near(shapes.into(), letter, 170).map(|it| it.keyed("legend".to_owned())));
     }
-    notes.add_asides(past, space, flow == Flow::Right && moments.is_empty());
+    notes.add_asides(past, space, flow == Flow::Right && past.moments.is_empty());
     notes
 }
 

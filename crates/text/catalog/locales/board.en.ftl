@@ -70,6 +70,11 @@ board-moves = Moves
 board-moves-of = { $node }’s moves
 board-links = Links
 board-all-of = Everything about { $node }
+board-moments-first = Slow motion
+board-moments-next = And then?
+board-moments-all = Show the whole run
+board-moments-back = Back
+board-moments-show = Go back to moment { $number }
 board-moment-lost = “{ $words }” never reaches { $to }.
 board-moment-arrives = “{ $words }” reaches { $to }.
 board-moment-changes = This is how it ends for { $node }.
@@ -216,6 +221,7 @@ second-try-story = You got this one wrong before, and the position or the rules 
 ## Rules and the gremlin
 
 board-rules = Your protocol
+board-rule-failed = The rule that failed
 board-rules-short = Rules
 board-left-out = What this sheet leaves out
 board-rule-new = new

@@ -107,10 +107,12 @@ fn page(language: &str, path: &str, (title, summary): (&str, &str), main: &Html)
         main { (main) }
     };
     let styles = read("www/styles/tokens.css")? + &read("www/chapters/chapters.css")?;
+    // The build fills in the folder of programs.
+    let programs = format!("{root}app-PROGRAMS/");
+    let styles = styles.replace("url(../fonts/", &format!("url({programs}fonts/"));
     let document = html! {
         (DOCTYPE)
-        // The build fills in the folder of programs.
-        html lang=(language) data-programs={ (root) "app-PROGRAMS/" } {
+        html lang=(language) data-programs=(programs) {
             head {
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width, initial-scale=1";

@@ -6,12 +6,14 @@ use quorum_game::{
     screen::{Advice, Report, RuleView, Task, Verdict},
 };
 use quorum_kernel::Text;
+use quorum_lanes::Focus;
 use quorum_text::say;
 use yew::{Callback, Html, html};
 
 use super::{
     GameSession,
     cases::{Cases, Tap},
+    replay::WinReplay,
     rules::{choice, option_choice},
     takeaway::Takeaway,
     words::{Words, line, sentence},
@@ -22,7 +24,8 @@ use crate::{
 };
 
 /// The icons of a level's buttons, by their actions.
-const ICONS: [(&str, &str); 4] = [("undo", "undo"), ("restart", "seed"), ("hint", "help"), ("give-up", "shield")];
+const ICONS: [(&str, &str); 5] =
+    [("undo", "undo"), ("again", "seed"), ("restart", "seed"), ("hint", "help"), ("give-up", "shield")];
 
 pub struct Dock<'a> {
     pub words: Words<'a>,
@@ -37,6 +40,7 @@ pub fn dock(
     words: Words<'_>,
     session: &GameSession,
     is_settled: bool,
+    replay: Option<&WinReplay>,
     on_next: Option<&Callback<()>>,
     on_takeaway: Option<&Callback<Takeaway>>,
 ) -> Html {
@@ -101,11 +105,15 @@ pub fn dock(
     let next = next.map(|on_next| main_button("next", way_on, on_next.clone()));
     let offered = |open| Takeaway::offered(words.lesson, screen).into_iter().map(move |takeaway| takeaway.button(open));
     let takeaways = on_takeaway.filter(|_| is_settled || screen.replay.is_some()).into_iter().flat_map(offered);
+    let has_others = replay.is_none_or(|replay| replay.focus == Focus::Run);
     html! {
         <div class="dock">
             <div class="card" aria-live="polite">{ card }</div>
             <>if let Some(answer) = answer { <p class="proof handed-in" data-answer="">{ t!("answer-kept", answer = answer) }</p> }</>
-            <div class="buttons"><>{ for takeaways }</><>{ buttons }</><>{ for next }</></div>
+            <div class="buttons">
+                <>{ for replay.map(WinReplay::buttons) }</>
+                <>if has_others { <>{ for takeaways }</><>{ buttons }</><>{ for next }</> }</>
+            </div>
         </div>
     }
 }

@@ -9,6 +9,7 @@ mod ending;
 mod handout;
 mod keys;
 mod page;
+mod replay;
 mod review;
 mod revision;
 mod rules;

@@ -11,6 +11,7 @@ use yew::{
 use super::{
     GameSession,
     dock::dock,
+    replay::{shows_win, use_win_replay},
     rules::{details_switch, rule_list, weak_rule, whole_sheet},
     takeaway::Takeaway,
     talk::talk,
@@ -62,18 +63,21 @@ pub fn GameView(GameViewProps { files, session, screen, on_next, on_takeaway, is
     // A ring by itself has no letters and no variables.
     let has_lanes = screen.frames.last().is_some_and(|frame| !frame.table.columns.is_empty());
     let weak_rule = weak_rule(words).cloned();
+    let replay = use_win_replay(screen, weak_rule.clone()).filter(|_| *is_settled);
+    let blames = shows_win(screen) && *is_settled && weak_rule.is_some();
+    let rules_title = if blames { t!("board-rule-failed") } else { t!("board-rules") };
     html! {
-        <div class={classes!("game-view", asks.then_some("asking"))} data-place={place(&files.lesson)}
+        <div class={classes!("game-view", asks.then_some("asking"), blames.then_some("blaming"))} data-place={place(&files.lesson)}
             data-whole-sheet={sheet.is_some().then_some("")} data-busy={session.is_busy.then_some("")}>
             { talk(words, *is_settled, if *is_teaser { "h2" } else { "h1" }) }
-            <>{ sheet.unwrap_or_else(|| html! { <Board key={screen.step} screen={screen.clone()} press={press.clone()} {on_settled} {is_resumed} {weak_rule} has_details={*has_details} /> }) }</>
+            <>{ sheet.unwrap_or_else(|| html! { <Board key={screen.step} screen={screen.clone()} press={press.clone()} {on_settled} {is_resumed} replay={replay.clone()} {weak_rule} has_details={*has_details} /> }) }</>
             <>if !is_teaser {
                 <aside ref={rules} id="game-rules" popover="auto" aria-label={t!("board-rules")} tabindex="0">
-                    <header><h2>{ t!("board-rules") }</h2>if has_lanes { { details_switch(&has_details) } }</header>
+                    <header><h2>{ rules_title }</h2>if has_lanes { { details_switch(&has_details) } }</header>
                     { rule_list(words) }
                 </aside>
             }</>
-            { dock(words, session, *is_settled, on_next.as_ref(), on_takeaway.as_ref()) }
+            { dock(words, session, *is_settled, replay.as_ref(), on_next.as_ref(), on_takeaway.as_ref()) }
         </div>
     }
 }

@@ -97,7 +97,7 @@ impl Template<'_> {
             files.add(file(content), self.finish(&self.fill(&frame, content, &contents.pages)?)?);
         }
         for (path, chapter) in &contents.chapters {
-            let chapter = self.with_retries(&chapter.replacen(PROGRAMS, self.programs, 1))?;
+            let chapter = self.with_retries(&chapter.replace(PROGRAMS, self.programs))?;
             files.add(format!("{path}index.html"), self.finish(&chapter)?);
         }
         files.add("404.html", csp::insert(&read_text(&self.www.join("built/404.html"))?)?);

@@ -11,7 +11,7 @@ use quorum_game::{
     screen::{Advice, Stage, Task},
 };
 use quorum_kernel::NodeId;
-use quorum_lanes::{Mode, Piece, Size, Subject, WIDE, layout};
+use quorum_lanes::{Action, Focus, Mode, Piece, Size, Subject, WIDE, layout};
 use quorum_lesson::prose::Names;
 use quorum_text::{say, with_names};
 use yew::{
@@ -24,6 +24,7 @@ use self::{
 };
 use crate::{
     board::art,
+    game::replay::WinReplay,
     platform::{use_size, use_translation, use_width},
     widgets::draw_icon,
 };
@@ -44,6 +45,9 @@ pub struct BoardProps {
     /// Whether it's the sandbox's, where a slider goes back in time.
     #[prop_or_default]
     pub is_sandbox: bool,
+    /// Where the learner is in a win, if they can step through it.
+    #[prop_or_default]
+    pub replay: Option<WinReplay>,
     /// The ID of the rule that a win breaks.
     #[prop_or_default]
     pub weak_rule: Option<String>,
@@ -64,10 +68,13 @@ pub fn Board(props: &BoardProps) -> Html {
     let is_measured = use_state_eq(|| false);
     use_effect_with(is_measured.setter(), |is_measured| is_measured.set(true));
     let steps = use_mut_ref(|| None::<(usize, usize)>);
+    let focus = props.replay.as_ref().map(|replay| replay.focus);
+    let is_close_up = matches!(focus, Some(Focus::Step(_)));
     let Some(frame) = screen.frames.get(index) else { return Html::default() };
 
     // The steps that the last move has added stay the new ones until the next move, so that drawing again doesn't stop them.
     let (seen, now) = match *steps.borrow() {
+        _ if is_close_up => (usize::MAX, frame.steps),
         Some((seen, now)) if now == frame.steps => (seen, now),
         Some((_, now)) if now < frame.steps && !prefers_stillness() => (now, frame.steps),
         _ => (usize::MAX, frame.steps),
@@ -75,6 +82,7 @@ pub fn Board(props: &BoardProps) -> Html {
     steps.replace(Some((seen, now)));
     let suspects = suspects(screen, frame);
     let subject = Subject {
+        focus,
         seen,
         hinted: if let Some(Advice::Winnable { next, .. }) = screen.advice() { next.as_deref() } else { None },
         blocker: if let Task::Won { blocker, .. } = screen.task { blocker } else { None },
@@ -82,6 +90,14 @@ pub fn Board(props: &BoardProps) -> Html {
         has_details: *has_details,
         ..Subject::new(frame, &screen.traces, &screen.peaks, mode(props, &suspects, is_settled))
     };
+    let layout = room.map(|room| layout(&subject, room));
+    let caption = layout.as_ref().filter(|_| is_close_up).and_then(caption);
+    let (game, replay) = (press.clone(), props.replay.clone());
+    let act = Callback::from(move |action| match action {
+        Action::Press(press, times) => (0..times).for_each(|_| game.emit(press.clone())),
+        Action::Focus(focus) => replay.iter().for_each(|replay| replay.set_focus.emit(focus)),
+        Action::Unfold(_) => {}
+    });
 
     let is_gremlins =
         screen.replay.is_some() && matches!(screen.task, Task::Repair { .. } | Task::Write { .. } | Task::Sheet { .. });
@@ -90,10 +106,10 @@ pub fn Board(props: &BoardProps) -> Html {
     let on_skip = move |_| end.map_or_else(|| settle.emit(()), |end| skipping.emit(end));
     html! {
         <section class="gameboard" aria-label={t!("board-label")}>
-            <div ref={stage} class="room" data-loading={(!*is_measured).then_some("")}>{ for room.map(|room| paint(&layout(&subject, room), press)) }</div>
+            <div ref={stage} class="room" data-loading={(!*is_measured).then_some("")}>{ for layout.map(|layout| paint(&layout, &act)) }</div>
             <div class={classes!("footer", (screen.replay.is_none() && !props.is_sandbox).then_some("floating"))}>
                 <>if is_gremlins { { art::gremlin(false) } }</>
-                <p role="status">{ narration(frame) }</p>
+                <p role="status">{ caption.unwrap_or_else(|| narration(frame)) }</p>
                 <>if can_skip { <div class="transport"><button data-action="skip" aria-label={t!("board-skip")} title={t!("board-skip")} onclick={on_skip}>{ draw_icon("last") }</button></div> }</>
                 <>{ for screen.replay.as_ref().map(|replay| transport(replay, &seek)) }</>
             </div>
@@ -152,6 +168,11 @@ pub fn still(screen: &Screen, names: Names) -> Html {
         with_names(names.clone(), || subject.map(|subject| layout(&subject, room)).unwrap_or_default())
     };
     html! { <div inert=true><Still layout={draw} /></div> }
+}
+
+/// What happens in the moment that's in focus, for screen readers.
+fn caption(layout: &Piece) -> Option<Html> {
+    layout.all().into_iter().find(|(_, piece)| piece.has("callout")).map(|(_, piece)| piece.text().into())
 }
 
 /// One line on the last move. Screen readers also get the bubbles.

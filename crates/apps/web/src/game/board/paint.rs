@@ -14,12 +14,13 @@ use crate::{
     widgets::{draw_picture, on_repeatable_click},
 };
 
-pub fn paint(layout: &Piece, press: &Callback<quorum_game::Press>) -> Html {
-    Painter { press, cards: 0.into() }.piece(layout, 0, false)
+/// `act` gets the action of each button that doesn't open a card.
+pub fn paint(layout: &Piece, act: &Callback<Action>) -> Html {
+    Painter { act, cards: 0.into() }.piece(layout, 0, false)
 }
 
 struct Painter<'a> {
-    press: &'a Callback<quorum_game::Press>,
+    act: &'a Callback<Action>,
     /// How many cards have been painted. Each needs an ID.
     cards: std::cell::Cell<u32>,
 }
@@ -38,12 +39,11 @@ impl Painter<'_> {
                 let role = label.as_ref().map(|_| if is_group { "group" } else { "img" });
                 (html! { <span {class} {style} {role} aria-label={label}>{ content }</span> }, None)
             }
-            Some(Action::Press(press, times)) => {
-                let (press, times, game) = (press.clone(), *times, self.press.clone());
-                let emit = Callback::from(move |()| (0..times).for_each(|_| game.emit(press.clone())));
-                let onclick = on_repeatable_click(key.clone(), emit);
+            Some(action @ (Action::Press(..) | Action::Focus(_))) => {
+                let (disabled, action) = (matches!(action, Action::Press(_, 0)), action.clone());
+                let onclick = on_repeatable_click(key.clone(), self.act.reform(move |()| action.clone()));
                 (
-                    html! { <button {class} {style} aria-label={name_of(piece, label.as_deref())} title={label} disabled={times == 0} {onclick}>{ content }</button> },
+                    html! { <button {class} {style} aria-label={name_of(piece, label.as_deref())} title={label} {disabled} {onclick}>{ content }</button> },
                     None,
                 )
             }
