@@ -245,6 +245,30 @@ fn a_race_in_paxos_is_explained_by_an_answer_and_the_older_vote_that_makes_it_un
     assert!(place("Lima: “I haven’t voted.”") < place("Lima: “I vote pizza.”"));
 }
 
+/// The last frame of a level's shortest win, on a laptop.
+fn win_of(id: &str, level: &str, rule: Option<&str>) -> Piece {
+    let (game, board) = game(id);
+    let (index, _) = levels(&game).find(|(_, it)| it.id == level).expect(level);
+    let arena = game.arena(board, index).expect(level);
+    in_language(&lesson(id), level, "en", || Position::after(&*arena, &solution(&*arena)).layout(&*arena, rule, LAPTOP))
+}
+
+#[test]
+fn only_a_win_against_a_bug_marks_a_mistake() {
+    let mistakes = |win: Piece| {
+        let marked = win.all().into_iter().filter(|(_, it)| it.has("callout") && it.has("refusal"));
+        Vec::from_iter(marked.map(|(_, it)| it.text()))
+    };
+    assert_eq!(mistakes(win_of("invent-two-phase-commit", "worst-night", None)), [""; 0]);
+    assert_eq!(mistakes(win_of("invent-zab", "paid-twice", Some("recent"))), ["Lima: “I win with label 2.1.”"]);
+}
+
+#[test]
+fn a_key_that_no_server_has_is_crossed_out() {
+    let win = win_of("invent-lock", "not-your-key", None);
+    assert_eq!(["c1", "c2"].map(|node| keyed(&win, node).expect(node).1.has("keyless")), [false, true]);
+}
+
 #[test]
 fn each_route_to_a_win_gets_its_own_moments() {
     let vote_of = |server: &str| {

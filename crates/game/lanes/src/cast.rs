@@ -2,7 +2,7 @@
 
 use core::ops::Range;
 
-use quorum_game::table::{Cell, CellState, Column, Row, Table};
+use quorum_game::table::{Cell, CellState, Column, Exhibit, Row, Table};
 use quorum_kernel::NodeId;
 use quorum_text::{name, say};
 
@@ -118,10 +118,22 @@ impl<'a> Seat<'a> {
         let seat = seat
             .class_if(is_down, "down")
             .class_if(is_frozen, "frozen")
+            .class_if(self.has_lost_key(), "keyless")
             .class_if(subject.blocker == Some(node), "blocker");
         let seat = seat.labeled(name(&node)).fact("data-node", &node);
         let moods = frame.table.people.iter().filter(|person| person.node == node);
         moods.fold(seat, |seat, person| seat.fact("data-mood", &format!("{:?}", person.mood)))
+    }
+
+    /// Whether a person believes that they hold a lock, although no server has their key.
+    fn has_lost_key(&self) -> bool {
+        let table = &self.subject.frame.table;
+        let holder = |it: &Exhibit| if let Exhibit::Key { holder, .. } = it { Some(*holder) } else { None };
+        let holders = Vec::from_iter(table.columns.iter().flat_map(|column| &column.exhibits).filter_map(holder));
+        let prize =
+            table.people.iter().find(|person| person.node == self.node).and_then(|person| person.prize.as_ref());
+        let believes = prize.is_some_and(|prize| prize.thing.as_deref() == Some("key"));
+        believes && !holders.is_empty() && !holders.contains(&Some(self.node))
     }
 
     fn holdings(&self) -> Holdings<'a> {

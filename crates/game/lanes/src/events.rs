@@ -64,7 +64,8 @@ impl<'a> Event<'a> {
             let letter = letter.filter(|it| !it.is_private() && shown.contains(&it.from) && shown.contains(&it.to));
             let change = node.filter(|_| step.table.is_some()).and_then(|node| change(before, after, node));
             let mut event = Self { step, letter, node, change, weight: Weight::None, after };
-            event.weight = if index < trace.start { event.weight_in_backstory() } else { event.weight_after(&events) };
+            event.weight =
+                if index < trace.start { event.weight_in_backstory(&events) } else { event.weight_after(&events) };
             // Seconds in which nothing happens are one mark.
             let last = events.iter_mut().rfind(|it| it.weight > Weight::None).filter(|it| it.step.verb == Verb::Wait);
             last.into_iter()
@@ -100,13 +101,15 @@ impl<'a> Event<'a> {
     }
 
     /// Of the way to a level's position, only what has lasting effects is told.
-    fn weight_in_backstory(&self) -> Weight {
+    fn weight_in_backstory(&self, earlier: &[Self]) -> Weight {
+        let cause = self.letter.filter(|letter| letter.to.is_client()).and_then(|letter| earlier.get(letter.cause?));
         match self.step.verb {
             _ if self.change.is_some() => Weight::Remark,
             Verb::Cut | Verb::Heal if self.step.is_move => Weight::Remark,
             _ if self.node.is_none() => Weight::None,
             Verb::Crash | Verb::Interrupt | Verb::Restart | Verb::Wipe | Verb::Freeze | Verb::Thaw => Weight::Remark,
             Verb::Deliver if !self.step.remarks.is_empty() => Weight::Reply,
+            Verb::Deliver if cause.is_some_and(|cause| cause.weight >= Weight::Reply) => Weight::Reply,
             Verb::Request | Verb::Timeout if self.step.is_move => Weight::Reply,
             _ => Weight::None,
         }

@@ -49,7 +49,8 @@ pub fn moments(trace: &Trace, events: &[Event<'_>], rule: Option<&str>, count: u
     chosen[..].compact_sort_by_key(|step| *step);
     let uses_rule = |step: &&usize| events[**step].remark(rule).is_some_and(|remark| Some(&*remark.rule) == rule);
     let mut mistakes = Vec::from_iter(chosen.iter().filter(uses_rule).copied());
-    if mistakes.is_empty() {
+    // Some levels are won against a protocol that has no bug.
+    if mistakes.is_empty() && (rule.is_some() || events[fatal..].iter().any(|event| event.after.alarm.is_some())) {
         mistakes.push(chosen.iter().copied().find(|step| overrules(events, *step)).unwrap_or(fatal));
     }
     let is_mistake = |step: usize| mistakes.contains(&step);

@@ -1,7 +1,7 @@
 //! Puts one world together: its past, its waiting letters, its cast, and the words on top of those.
 
 use quorum_game::{
-    frame::{Letter, Verb},
+    frame::{Letter, Place, Verb},
     table::Exhibit,
     trace::Trace,
 };
@@ -71,7 +71,7 @@ fn draw(subject: &Subject<'_>, trace: &Trace, plan: &Plan, room: Size, close_up:
     let mut lines = past.lanes();
     lines.extend(threads(&past, &waiting, span.1));
     lines.extend(timeline.stops.iter().flat_map(|stop| past.lines(stop)));
-    let (cut_lines, scissors) = cuts(subject, plan);
+    let (cut_lines, scissors) = cuts(&past);
     lines.extend(cut_lines);
     let mut marks = Vec::from_iter(timeline.stops.iter().filter_map(|stop| past.mark(stop)));
     let sent = |piece: Piece| {
@@ -160,10 +160,13 @@ fn threads(past: &Past<'_>, waiting: &[(usize, (i32, i32))], free: i32) -> Vec<S
     waiting.iter().filter(has_thread).flat_map(|(serial, end)| past.thread(*serial, free, *end)).collect()
 }
 
-/// A broken line between the two lanes of each cut link, with scissors where it passes between lanes.
-fn cuts(subject: &Subject<'_>, plan: &Plan) -> (Vec<Stroke>, Vec<Piece>) {
-    let (mut lines, mut scissors) = (Vec::new(), Vec::<Piece>::new());
-    let mut cuts = Vec::from_iter(subject.frame.cuts.iter().filter_map(|(a, b)| plan.lane(*a).zip(plan.lane(*b))));
+/// A broken line between the two lanes of each cut link, with scissors where it passes between lanes. One that has only just
+/// been cut already has that in the past.
+fn cuts(past: &Past<'_>) -> (Vec<Stroke>, Vec<Piece>) {
+    let (plan, mut lines, mut scissors) = (past.plan, Vec::new(), Vec::<Piece>::new());
+    let newest = past.timeline.stops.last().map(|stop| &past.events[stop.step].step.place);
+    let older = past.subject.frame.cuts.iter().filter(|(a, b)| newest != Some(&Place::Link(*a, *b)));
+    let mut cuts = Vec::from_iter(older.filter_map(|(a, b)| plan.lane(*a).zip(plan.lane(*b))));
     quorum_kernel::CompactSort::compact_sort_by_key(&mut cuts[..], |(a, b)| b.middle() - a.middle());
     for (index, (one, other)) in (0..).zip(&cuts) {
         let along = plan.cuts + 4 + 16 * (2 * index + 1) / (2 * cuts.len() as i32);

@@ -146,7 +146,9 @@ fn person(world: &World<Paxos>, past: &[TraceEvent<Paxos>], client: NodeId) -> P
         (None, None) => (text!("paxos-board-is-refused"), Mood::Waiting),
     };
     let prize = server.chosen.as_ref().map(Token::of);
-    Person { heard: heard(config, past, proposer), prize, ..Person::new(client, status, mood) }
+    // Next to the result, the answers to the first question would look like the final votes.
+    let heard = if prize.is_some() { Vec::new() } else { heard(config, past, proposer) };
+    Person { heard, prize, ..Person::new(client, status, mood) }
 }
 
 /// The answers that a proposer has counted in its last attempt.

@@ -87,7 +87,8 @@ fn victory(Event { before, .. }: &Event<'_, Zab>, node: NodeId) -> Remark {
     let (rule, words) = match (epoch, last) {
         (0, Zxid::ZERO) => ("primary", text!("zab-board-wins")),
         (0, Zxid { epoch: 0, counter }) => ("history", text!("zab-board-wins-by-length", count = counter)),
-        (0, _) => ("history", text!("zab-board-wins-by-label", last)),
+        (0, _) if config.bugs.draft.is_some() => ("history", text!("zab-board-wins-by-label", last)),
+        (0, _) => ("recent", text!("zab-board-wins-by-label", last)),
         _ if config.bugs.compares_promises => ("recent", text!("zab-board-wins-by-promise", epoch)),
         (_, Zxid::ZERO) => ("recent", text!("zab-board-wins-by-epoch", epoch)),
         _ => ("recent", text!("zab-board-wins-by-both", epoch, last)),
