@@ -741,14 +741,14 @@ scope-start = 搜索从 { $n } 个给定的事件之后开始。
 scope-no-requests = 客户端不发送新的请求。
 scope-quoted = “{ $it }”
 scope-between-steps = 节点只在两个事件之间崩溃。
-scope-punctual = 定时器准时到期。
+scope-punctual = 计时器准时到期。
 scope-delay = 一条消息最多用 { $n } ms。
 scope-pause = 一次暂停最多持续 { $n } ms。
 scope-drift = { $n ->
     [0] 时钟没有漂移。
    *[other] 时钟每 { $n } ms 最多漂移 1 ms。
 }
-scope-clocks = 定时器可以到期，但各节点的时钟读数不会前进。
+scope-clocks = 计时器可以到期，但各节点的时钟读数不会前进。
 scope-only = 只检查了{ $properties }。
 scope-safety = 检查了各条安全性性质，没有检查活性。
 scope-left-out = 没有覆盖：其他集群、其他请求和更多故障。
@@ -2236,7 +2236,7 @@ editor-verb-rejoin = 重新连接
 editor-verb-cut = 切断链路
 editor-verb-heal = 修复链路
 editor-verb-wipe = 清空磁盘
-editor-verb-fire = 触发定时器
+editor-verb-fire = 触发计时器
 editor-verb-clock = 调整时钟
 editor-question = 问题
 editor-answer = 答案 { $n }
@@ -2395,11 +2395,11 @@ board-clock-offset = { $offset } 秒
 board-did-crash-after = { $node }做完这一步就崩溃了：{ $step }
 board-did-deliver = { $from }的信送到了{ $to }。
 board-did-drop = { $from }寄给{ $to }的信丢了。
-board-did-interrupt = { $to }回复了{ $from }，紧接着就崩溃了。
+board-did-interrupt = { $to }在处理{ $from }的来信时崩溃了。
 board-did-crash = { $node }崩溃了。
 board-did-restart = { $node }重启了。
 board-did-wipe = { $node }丢了磁盘，什么都不记得了。
-board-did-timeout = { $node }的定时器到期了。
+board-did-timeout = { $node }的计时器到期了。
 board-did-retry = { $node }再试一次。
 board-did-request = { $node }：{ $request }。
 board-did-freeze = { $node }被冻结了。
@@ -2418,7 +2418,7 @@ board-budget = { $verb ->
         [deliver] 送达
         [drop] 丢弃
         [timeout] 超时
-        [interrupt] 收信时崩溃
+        [interrupt] 中途崩溃
         [restart] 重启
         [wipe] 清盘
         [freeze] 冻结
@@ -2431,7 +2431,7 @@ board-budget = { $verb ->
        *[crash] 崩溃
     }还剩 { $count } 次
 board-held = 信件要等你“放手”。
-board-tap-mark = 点一封信，把它送到。
+board-tap-mark = 点一下信件就能送达。
 board-time-right = 时间 →
 board-time-down = 时间 ↓
 board-before = 你来之前
@@ -2461,6 +2461,7 @@ board-shut = 已关闭
 board-was = 原为
 board-pile = { $count } 封在等
 board-cell-empty = 空
+board-cell-erased = 已抹掉
 board-cell-faded = 已被取代
 board-crash-during = 在两步之间崩溃
 board-crash-here = 在这里崩溃

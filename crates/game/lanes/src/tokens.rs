@@ -61,7 +61,9 @@ pub fn row_title(row: &Row) -> String {
 pub fn cell(cell: &Cell, row: &Row, size: Size, unit: Option<&str>) -> (Piece, bool) {
     let note = match cell.state {
         CellState::Shut => Some(t!("board-shut")),
-        CellState::Faded => Some(t!("board-cell-faded")),
+        // A vote gives way to one in a later round.
+        CellState::Faded if row.title.era.is_some() => Some(t!("board-cell-faded")),
+        CellState::Faded => Some(t!("board-cell-erased")),
         CellState::Unsaved => Some(t!("board-cell-unsaved")),
         CellState::Empty | CellState::Filled => None,
     };
