@@ -6,7 +6,10 @@ use quorum_game::{Screen, screen::Task};
 use quorum_lanes::{Focus, Mode, Subject, close_ups};
 use yew::{Callback, Html, classes, hook, html, use_effect_with, use_memo, use_state_eq};
 
-use crate::{platform::set_state, widgets::draw_icon};
+use crate::{
+    platform::set_state,
+    widgets::{draw_icon, on_repeatable_click},
+};
 
 /// Where the learner is in a win.
 #[derive(Clone, PartialEq)]
@@ -39,9 +42,10 @@ impl WinReplay {
     /// The button that begins it, or those that go back and forth. Both ends lead to the whole run.
     pub fn buttons(&self) -> Html {
         let at = self.moments.iter().position(|moment| *moment == self.focus);
-        let go_to = |index: Option<usize>| {
+        // On a phone, *Back* takes the first button's place, and must not get the second half of a double tap.
+        let go_to = |name: &str, index: Option<usize>| {
             let focus = index.and_then(|index| self.moments.get(index)).copied().unwrap_or(Focus::Run);
-            self.set_focus.reform(move |_| focus)
+            on_repeatable_click(name.to_owned(), self.set_focus.reform(move |()| focus))
         };
         let next = at.map_or(0, |at| at + 1);
         let words = match next {
@@ -51,8 +55,8 @@ impl WinReplay {
         };
         html! {
             <>
-                <>if let Some(at) = at { <button class="key" data-action="previous-moment" onclick={go_to(at.checked_sub(1))}>{ t!("board-moments-back") }</button> }</>
-                <button class={classes!("key", if at.is_some() { "main" } else { "replays" })} data-action="next-moment" onclick={go_to(Some(next))}>{ words }</button>
+                <>if let Some(at) = at { <button class="key" data-action="previous-moment" onclick={go_to("previous-moment", at.checked_sub(1))}>{ t!("board-moments-back") }</button> }</>
+                <button class={classes!("key", if at.is_some() { "main" } else { "replays" })} data-action="next-moment" onclick={go_to("next-moment", Some(next))}>{ words }</button>
             </>
         }
     }
